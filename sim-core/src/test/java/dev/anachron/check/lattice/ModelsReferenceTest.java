@@ -152,6 +152,8 @@ class ModelsReferenceTest {
                 - **Answers of changes.** A compare-and-set that succeeded is a change and a read of the expected value.
                   The session guarantees and `consistent-prefix` are promises about reads, so the answer of a change (a
                   compare-and-set, an addition, a `dequeue`) does not break them.
+                - **Equal values.** A client cannot notice that a replica knows only the first of two deletions, or of two writes of
+                  one value. So a read that returns what its client knew breaks no promise, whichever version it has.
                 - **Values that were never written.** A read of a register that returns one breaks every model except
                   `convergence`, which only compares reads.
                 - **Other objects.** Reads of counters, of queues, and of sets with removals do not tell which changes
