@@ -14,8 +14,13 @@ import java.util.Optional;
 public final class Jar {
     private static final String SERIAL = "-XX:+UseSerialGC";
     private static final List<String> SHORT = List.of("-XX:TieredStopAtLevel=1", SERIAL);
-    private static final List<String> MANY =
-            List.of("-XX:+UseParallelGC", "-XX:NewRatio=1", "-XX:InitialRAMPercentage=10");
+    private static final List<String> MANY = List.of(
+            "-XX:+UseParallelGC",
+            "-XX:NewRatio=1",
+            "-XX:InitialRAMPercentage=10",
+            "-XX:MaxInlineLevel=6",
+            "-XX:FreqInlineSize=100",
+            "-XX:InlineSmallCode=1000");
 
     private Jar() {}
 
@@ -52,8 +57,8 @@ public final class Jar {
      */
     static List<String> options(String command) {
         return switch (command) {
-            case "run", "site", "shrink", "odds" -> SHORT;
-            case "sweep", "explore", "test" -> MANY;
+            case "run", "shrink", "odds" -> SHORT;
+            case "sweep", "explore", "test", "site" -> MANY;
             default -> List.of();
         };
     }

@@ -1,0 +1,95 @@
+package dev.anachron.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The options with which the script starts Java. A stand-in for Java prints them. */
+@DisabledOnOs(OS.WINDOWS)
+class JavaOptionsTest {
+    /** Gives the archive of a run the name that the script looks for, and starts the script. */
+    private static final String START = """
+            chmod +x java/bin/java
+            sum=$(printf '%s' "$ANACHRON_JAVA_HOME $(pwd -P)/lib/anachron.jar" | cksum | tr ' ' -)
+            touch "cache/anachron/classes-$1-$sum.aot" "cache/anachron/classes-$1-$sum.jsa"
+            exec sh bin/anachron $2
+            """;
+
+    @TempDir
+    Path folder;
+
+    /** With the profiles of a short run, Java would never optimise a long one. */
+    @ParameterizedTest
+    @CsvSource({
+        "25, run,            '',                      true,  true",
+        "25, run,            -Xmx1g,                  true,  true",
+        "25, run,            -XX:TieredStopAtLevel=4, true,  false",
+        "25, run --with a.wasm, '',                   true,  false",
+        "25, sweep,          '',                      true,  false",
+        "25, site,           '',                      true,  false",
+        "25, explore,        '',                      true,  false",
+        "25, bench,          '',                      true,  false",
+        "26, run,            '',                      true,  true",
+        "26, sweep,          '',                      false, false",
+    })
+    void onlyCommandsThatAreNotOptimisedUseTheProfilesOfARun(
+            String java, String command, String own, boolean classes, boolean profiles)
+            throws IOException {
+        List<String> options = options(java, command, own);
+        boolean archive = options.stream().anyMatch(option -> option.startsWith("-XX:AOTCache="));
+        assertThat(archive).as("classes").isEqualTo(classes);
+        assertThat(archive && !options.contains("-XX:-AOTReplayTraining"))
+                .as("profiles")
+                .isEqualTo(profiles);
+    }
+
+    @Test
+    void java17HasAnArchiveWithoutProfiles() throws IOException {
+        assertThat(options("17", "sweep", ""))
+                .anyMatch(option -> option.startsWith("-XX:SharedArchiveFile="))
+                .noneMatch(option -> option.contains("AOT"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "shrink", "odds", "sweep", "explore", "test", "site"})
+    void theJarAloneUsesTheSameOptions(String command) throws IOException {
+        assertThat(options("17", command, "")).containsSequence(Jar.options(command));
+    }
+
+    private List<String> options(String java, String command, String own) throws IOException {
+        Path root = folder.toRealPath();
+        write("bin/anachron", Files.readString(Path.of("../anachron")));
+        Files.setLastModifiedTime(write("lib/anachron.jar", ""), FileTime.fromMillis(0));
+        write("java/release", "JAVA_VERSION=\"" + java + "\"\n");
+        write("java/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+        Files.createDirectories(root.resolve("cache/anachron"));
+        ProcessBuilder start = new ProcessBuilder("sh", "-c", START, "sh", java, command)
+                .directory(root.toFile())
+                .redirectErrorStream(true);
+        start.environment().keySet().retainAll(List.of("PATH"));
+        start.environment().put("ANACHRON_JAVA_HOME", root.resolve("java").toString());
+        start.environment().put("ANACHRON_JAVA_OPTS", own);
+        start.environment().put("XDG_CACHE_HOME", root.resolve("cache").toString());
+        return new String(start.start().getInputStream().readAllBytes(), UTF_8)
+                .lines()
+                .toList();
+    }
+
+    private Path write(String path, String text) throws IOException {
+        Path file = folder.resolve(path);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
+}
