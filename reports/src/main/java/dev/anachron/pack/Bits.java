@@ -6,7 +6,7 @@ import java.util.Arrays;
 final class Bits {
     private byte[] bytes = new byte[64 * 1024];
     private int size;
-    /** The bits that do not fill a byte yet. */
+    /** The bits that do not fill four bytes yet. */
     private long open;
 
     private int count;
@@ -15,25 +15,29 @@ final class Bits {
     void add(int value, int bits) {
         open |= (long) value << count;
         count += bits;
-        while (count >= 8) {
-            put();
+        if (count >= Integer.SIZE) {
+            putFour();
         }
     }
 
     /** All bytes; zeros fill the last one. */
     byte[] bytes() {
-        if (count > 0) {
-            put();
-        }
-        return Arrays.copyOf(bytes, size);
+        int length = size + (count + 7) / 8;
+        putFour();
+        return Arrays.copyOf(bytes, length);
     }
 
-    private void put() {
+    private void putFour() {
         if (size == bytes.length) {
             bytes = Arrays.copyOf(bytes, 2 * size);
         }
-        bytes[size++] = (byte) open;
-        open >>>= 8;
-        count -= 8;
+        int four = (int) open;
+        bytes[size] = (byte) four;
+        bytes[size + 1] = (byte) (four >> 8);
+        bytes[size + 2] = (byte) (four >> 16);
+        bytes[size + 3] = (byte) (four >> 24);
+        size += 4;
+        open >>>= Integer.SIZE;
+        count -= Integer.SIZE;
     }
 }

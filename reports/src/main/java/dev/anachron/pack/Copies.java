@@ -5,8 +5,7 @@ package dev.anachron.pack;
  * postponed if a longer one begins at the next byte.
  */
 final class Copies {
-    private static final int WINDOW = 1 << 15;
-    private static final int LONGEST = 258;
+    private static final int WINDOW = DeflateBlocks.WINDOW;
     private static final int SHORTEST = 4;
     /** The number of positions that are tried. Twice as many would save only 1 %. */
     private static final int PLACES = 12;
@@ -24,6 +23,8 @@ final class Copies {
     private final DeflateBlocks blocks = new DeflateBlocks();
     /** Positions before this one are in the tables. */
     private int entered;
+    /** The four bytes at the last of these positions, the first one lowest. */
+    private int four;
 
     /** The length of the last match. */
     private int length;
@@ -32,6 +33,9 @@ final class Copies {
 
     Copies(byte[] content) {
         this.content = content;
+        for (int i = 0; i < Math.min(SHORTEST - 1, content.length); i++) {
+            four |= (content[i] & 0xFF) << (Byte.SIZE * (i + 1));
+        }
     }
 
     byte[] packed() {
@@ -59,7 +63,7 @@ final class Copies {
         while (entered < at) {
             enter(entered);
         }
-        int most = Math.min(LONGEST, content.length - at);
+        int most = Math.min(DeflateBlocks.LONGEST_MATCH, content.length - at);
         if (most <= atLeast) {
             return false;
         }
@@ -77,7 +81,7 @@ final class Copies {
                     }
                 }
             }
-            place = before[place % WINDOW] - 1;
+            place = before[place & (WINDOW - 1)] - 1;
         }
         return length > atLeast;
     }
@@ -96,10 +100,13 @@ final class Copies {
         if (at + SHORTEST > content.length) {
             return -1;
         }
-        int hash = FourBytes.hash(content, at, HASH_BITS);
+        four = (four >>> Byte.SIZE) | (content[at + SHORTEST - 1] << (Integer.SIZE - Byte.SIZE));
+        // The highest bits of the product with 2^32 divided by the golden ratio (Knuth, volume 3,
+        // 6.4).
+        int hash = (four * 0x9E3779B1) >>> (Integer.SIZE - HASH_BITS);
         int place = latest[hash];
         latest[hash] = at + 1;
-        before[at % WINDOW] = place;
+        before[at & (WINDOW - 1)] = place;
         return place - 1;
     }
 }

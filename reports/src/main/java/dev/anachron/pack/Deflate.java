@@ -13,9 +13,14 @@ public final class Deflate {
 
     private Deflate() {}
 
-    /** Fast compression for long runs of equal values, as in the lines of a chart. */
-    public static byte[] flat(byte[] content) {
-        return new Runs(content).packed();
+    /**
+     * The image data of a PNG file with 24-bit colour, as a zlib stream. Charts are packed fast and well.
+     *
+     * @param pixels line after line, with red, green and blue in their lowest three bytes
+     */
+    public static byte[] picture(int[] pixels, int width) {
+        PixelRuns runs = new PixelRuns(pixels, width);
+        return zlib(runs.packed(), runs.checksum());
     }
 
     /** Good compression for text with repeated words. */
@@ -25,13 +30,16 @@ public final class Deflate {
 
     /** A zlib stream (RFC 1950): the same as {@link #text}, with a checksum. */
     public static byte[] zlib(byte[] text) {
-        byte[] packed = text(text);
         Adler32 sum = new Adler32();
         sum.update(text);
+        return zlib(text(text), (int) sum.getValue());
+    }
+
+    private static byte[] zlib(byte[] packed, int checksum) {
         return ByteBuffer.allocate(packed.length + 6)
                 .putShort(ZLIB)
                 .put(packed)
-                .putInt((int) sum.getValue())
+                .putInt(checksum)
                 .array();
     }
 }

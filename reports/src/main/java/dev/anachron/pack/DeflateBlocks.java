@@ -7,6 +7,10 @@ import java.util.Arrays;
  * for its own content.
  */
 final class DeflateBlocks {
+    static final int LONGEST_MATCH = 258;
+    /** The greatest distance of a match. */
+    static final int WINDOW = 1 << 15;
+
     /** Short enough to adapt to the picture, and long enough that the codes take little space. */
     private static final int BLOCK = 1 << 14;
 
@@ -80,7 +84,7 @@ final class DeflateBlocks {
     private void writeMatch(int length, int back, HuffmanCode literal, HuffmanCode distance) {
         literal.write(lengthCode(length), bits);
         int more = length - 3;
-        if (more >= 8 && length < 258) {
+        if (more >= 8 && length < LONGEST_MATCH) {
             int extra = 29 - Integer.numberOfLeadingZeros(more);
             bits.add(more & ((1 << extra) - 1), extra);
         }
@@ -94,7 +98,7 @@ final class DeflateBlocks {
     /** From 8 on, each power of two has four codes; the longest match has one of its own. */
     private static int lengthCode(int length) {
         int more = length - 3;
-        if (length == 258) {
+        if (length == LONGEST_MATCH) {
             return 285;
         }
         if (more < 8) {

@@ -112,7 +112,8 @@ final class HuffmanCode {
     private static int[] codes(byte[] lengths) {
         int[] codes = new int[lengths.length];
         int next = 0;
-        for (int length = 1; length <= longest(lengths); length++) {
+        int longest = longest(lengths);
+        for (int length = 1; length <= longest; length++) {
             next <<= 1;
             for (int symbol = 0; symbol < lengths.length; symbol++) {
                 if (lengths[symbol] == length) {

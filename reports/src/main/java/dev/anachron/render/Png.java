@@ -11,6 +11,7 @@ import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.awt.geom.Line2D;
 import java.awt.image.BufferedImage;
+import java.lang.ref.WeakReference;
 import java.util.function.Consumer;
 
 /** Draws figures as PNG. The same figure gives the same bytes on every machine. */
@@ -19,6 +20,10 @@ public final class Png {
     static final int HEIGHT = 1080;
     private static final Color MUTED = new Color(0x5A, 0x5A, 0x5A);
     private static final Color RULE = new Color(0x9A, 0x9A, 0x9A);
+
+    /** The image that a thread painted last. New ones for each of seventy charts would take half a gigabyte. */
+    private static final ThreadLocal<WeakReference<BufferedImage>> CANVAS =
+            ThreadLocal.withInitial(() -> new WeakReference<>(null));
 
     static {
         // This must come before any use of a class of AWT.
@@ -39,7 +44,7 @@ public final class Png {
 
     /** A white picture of this size, painted by {@code painter}. */
     static byte[] paint(int width, int height, Consumer<Graphics2D> painter) {
-        BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
+        BufferedImage image = canvas(width, height);
         Graphics2D graphics = image.createGraphics();
         try {
             graphics.setPaint(Color.WHITE);
@@ -49,6 +54,16 @@ public final class Png {
             graphics.dispose();
         }
         return PngFile.bytes(image);
+    }
+
+    private static BufferedImage canvas(int width, int height) {
+        BufferedImage last = CANVAS.get().get();
+        if (last != null && last.getWidth() == width && last.getHeight() == height) {
+            return last;
+        }
+        BufferedImage fresh = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
+        CANVAS.set(new WeakReference<>(fresh));
+        return fresh;
     }
 
     /** Draws a figure from the origin, scaled to this size in pixels. */

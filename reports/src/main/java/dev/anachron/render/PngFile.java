@@ -3,6 +3,7 @@ package dev.anachron.render;
 import dev.anachron.pack.Deflate;
 
 import java.awt.image.BufferedImage;
+import java.awt.image.DataBufferInt;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -16,8 +17,6 @@ import java.util.zip.CRC32;
  */
 final class PngFile {
     private static final long SIGNATURE = 0x89504E470D0A1A0AL;
-    /** The beginning of a zlib stream (RFC 1950): deflate with the greatest window. */
-    private static final int ZLIB = 0x7801;
 
     private PngFile() {}
 
@@ -28,12 +27,16 @@ final class PngFile {
             DataOutputStream out = new DataOutputStream(bytes);
             out.writeLong(SIGNATURE);
             chunk(out, "IHDR", header(image));
-            chunk(out, "IDAT", compressed(FilteredLines.of(image)));
+            chunk(out, "IDAT", Deflate.picture(pixels(image), image.getWidth()));
             chunk(out, "IEND", new byte[0]);
             return bytes.toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory", e);
         }
+    }
+
+    private static int[] pixels(BufferedImage image) {
+        return ((DataBufferInt) image.getRaster().getDataBuffer()).getData();
     }
 
     private static byte[] header(BufferedImage image) throws IOException {
@@ -43,15 +46,6 @@ final class PngFile {
         out.writeInt(image.getHeight());
         // 8 bits a sample, true colour, deflate, adaptive filters, not interlaced.
         out.write(new byte[] {8, 2, 0, 0, 0});
-        return bytes.toByteArray();
-    }
-
-    private static byte[] compressed(FilteredLines lines) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(64 * 1024);
-        DataOutputStream out = new DataOutputStream(bytes);
-        out.writeShort(ZLIB);
-        out.write(Deflate.flat(lines.bytes()));
-        out.writeInt(lines.checksum());
         return bytes.toByteArray();
     }
 

@@ -13,6 +13,8 @@ import java.util.zip.DataFormatException;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.Inflater;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DeflateTest {
     @Test
@@ -66,7 +68,7 @@ class DeflateTest {
 
     @Test
     void flatContentGetsSmall() {
-        assertThat(Deflate.flat(new byte[1_000_000])).hasSizeLessThan(1_100);
+        assertThat(Deflate.picture(new int[1000 * 333], 1000)).hasSizeLessThan(2_500);
         assertThat(Deflate.text(new byte[1_000_000])).hasSizeLessThan(1_300);
     }
 
@@ -97,13 +99,46 @@ class DeflateTest {
         }
     }
 
-    private static void check(byte[] content) throws DataFormatException {
-        comesBack(Deflate.flat(content), content);
-        comesBack(Deflate.text(content), content);
+    /** Few colours in short stretches make runs and copies of every kind, also from beyond the window. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 7, 86, 87, 500, 1920, 5461, 10_922, 10_923, 12_000})
+    void picturesComeBackAsDifferencesToTheLineAbove(int width) throws DataFormatException {
+        Random random = new Random(width);
+        for (int longest : new int[] {1, 4, 300}) {
+            int[] colours = random.ints(3).toArray();
+            int[] pixels = new int[width * (3 + 40_000 / width)];
+            int at = 0;
+            while (at < pixels.length) {
+                int end = Math.min(pixels.length, at + 1 + random.nextInt(longest));
+                Arrays.fill(pixels, at, end, colours[random.nextInt(colours.length)]);
+                at = end;
+            }
+            comesBack(Deflate.picture(pixels, width), filtered(pixels, width));
+        }
     }
 
+    /** PNG's filter "up", byte by byte. */
+    private static byte[] filtered(int[] pixels, int width) {
+        ByteArrayOutputStream lines = new ByteArrayOutputStream();
+        for (int at = 0; at < pixels.length; at++) {
+            if (at % width == 0) {
+                lines.write(2);
+            }
+            int above = at < width ? 0 : pixels[at - width];
+            for (int shift = 16; shift >= 0; shift -= 8) {
+                lines.write((pixels[at] >> shift) - (above >> shift));
+            }
+        }
+        return lines.toByteArray();
+    }
+
+    private static void check(byte[] content) throws DataFormatException {
+        comesBack(Deflate.zlib(content), content);
+    }
+
+    /** The inflater also compares the checksum. */
     private static void comesBack(byte[] packed, byte[] content) throws DataFormatException {
-        Inflater inflater = new Inflater(true);
+        Inflater inflater = new Inflater();
         inflater.setInput(packed);
         byte[] read = new byte[content.length + 1];
         int size = inflater.inflate(read);

@@ -7,7 +7,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Random;
 import java.util.function.IntBinaryOperator;
-import java.util.zip.Adler32;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,10 +34,6 @@ class PngFileTest {
                 drawn.setRGB(x, y, colour.applyAsInt(x, y));
             }
         }
-        FilteredLines lines = FilteredLines.of(drawn);
-        Adler32 sum = new Adler32();
-        sum.update(lines.bytes());
-        assertThat(lines.checksum()).isEqualTo((int) sum.getValue());
         byte[] png = PngFile.bytes(drawn);
         assertThat(PngFile.bytes(drawn)).isEqualTo(png);
         BufferedImage read = ImageIO.read(new ByteArrayInputStream(png));
