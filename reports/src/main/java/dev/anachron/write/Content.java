@@ -8,6 +8,7 @@ import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 
 /** The content of a file, which may not fit into memory. */
 @FunctionalInterface
@@ -20,6 +21,26 @@ public interface Content {
 
     static Content of(String text) {
         return of(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The same content after all work that can be done before its file is opened. */
+    default Content ready() {
+        return this;
+    }
+
+    /** Content that is created only when it is needed, by the thread that needs it. */
+    static Content later(Supplier<Content> made) {
+        return new Content() {
+            @Override
+            public Content ready() {
+                return made.get();
+            }
+
+            @Override
+            public void writeTo(OutputStream out) throws IOException {
+                ready().writeTo(out);
+            }
+        };
     }
 
     /** Writes text to a file. */

@@ -96,7 +96,9 @@ final class FreshFolder implements AutoCloseable {
     }
 
     void add(String path, Content content) throws IOException {
-        unlessEnded(() -> write(path, content));
+        Content ready =
+                content.ready(); // without the lock: an interruption must not wait for a picture
+        unlessEnded(() -> write(path, ready));
     }
 
     /** As {@link #add}, with an unchecked exception, for use in streams. */

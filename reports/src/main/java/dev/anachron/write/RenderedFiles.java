@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Renders a page's data: the page itself, and its pictures as separate files. */
@@ -24,8 +23,8 @@ public final class RenderedFiles {
     private static final String TIMELINE_CLOSE = Rendering.TIMELINE + "-close";
 
     private final Rendering rendering;
-    /** The content of each file, created only when it is needed. */
-    private final SortedMap<String, Supplier<Content>> files = new TreeMap<>();
+    /** The content of each file, which is drawn while it is written. */
+    private final SortedMap<String, Content> files = new TreeMap<>();
 
     private final List<List<Figure>> sheet = new ArrayList<>();
 
@@ -42,7 +41,9 @@ public final class RenderedFiles {
     public static SortedMap<String, Content> of(
             PageView page, String request, Rendering rendering) {
         SortedMap<String, Content> files = pictures(page, rendering);
-        files.put(ResultFiles.PAGE, Content.of(html(page, request, rendering.lesson())));
+        files.put(
+                ResultFiles.PAGE,
+                Content.later(() -> Content.of(html(page, request, rendering.lesson()))));
         return files;
     }
 
@@ -63,21 +64,7 @@ public final class RenderedFiles {
             rendered.add(folder, variant.timeline());
         }
         rendered.addSheet();
-        return rendered.drawn();
-    }
-
-    /**
-     * Draws the pictures on all processors. They take most of the time of a short run, and are
-     * independent of each other.
-     */
-    private SortedMap<String, Content> drawn() {
-        List<Content> contents =
-                files.values().parallelStream().map(Supplier::get).toList();
-        SortedMap<String, Content> drawn = new TreeMap<>();
-        for (String path : files.keySet()) {
-            drawn.put(path, contents.get(drawn.size()));
-        }
-        return drawn;
+        return rendered.files;
     }
 
     /** The paths of all pictures that a result can have, even if they are not selected. */
@@ -108,11 +95,13 @@ public final class RenderedFiles {
 
     private void add(String folder, Picture picture) {
         Figure figure = picture.figure();
-        files.put(path(folder, picture.name(), "png"), () -> Content.of(Png.render(figure)));
+        files.put(
+                path(folder, picture.name(), "png"),
+                Content.later(() -> Content.of(Png.render(figure))));
         if (rendering.svg()) {
             files.put(
                     path(folder, picture.name(), "svg"),
-                    () -> Content.of(Svg.render(figure, picture.name())));
+                    Content.later(() -> Content.of(Svg.render(figure, picture.name()))));
         }
     }
 
@@ -122,18 +111,20 @@ public final class RenderedFiles {
         }
         files.put(
                 path(folder, Rendering.TIMELINE, "svg"),
-                () -> Content.of(TimelineFile.of(timeline.overview())));
+                Content.later(() -> Content.of(TimelineFile.of(timeline.overview()))));
         if (!timeline.closeUp().isEmpty()) {
             files.put(
                     path(folder, TIMELINE_CLOSE, "svg"),
-                    () -> Content.of(TimelineFile.of(timeline.closeUp())));
+                    Content.later(() -> Content.of(TimelineFile.of(timeline.closeUp()))));
         }
     }
 
     /** Adds a sheet with all pictures. */
     private void addSheet() {
         if (sheet.stream().mapToInt(List::size).sum() > 1) {
-            files.put(path("", SHEET, "png"), () -> Content.of(ContactSheet.render(sheet)));
+            files.put(
+                    path("", SHEET, "png"),
+                    Content.later(() -> Content.of(ContactSheet.render(sheet))));
         }
     }
 

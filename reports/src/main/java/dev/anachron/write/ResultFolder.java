@@ -9,9 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -106,9 +112,7 @@ public final class ResultFolder {
             throws CannotWriteException {
         try (FreshFolder fresh = new FreshFolder(target)) {
             fresh.begin();
-            // Long files are made while they are written: all processors do that.
-            files.entrySet().parallelStream()
-                    .forEach(file -> fresh.put(file.getKey(), file.getValue()));
+            putAll(files, fresh);
             last.with(fresh);
         } catch (IOException e) {
             throw new CannotWriteException("cannot write " + named + ": " + reason(e));
@@ -116,6 +120,27 @@ public final class ResultFolder {
             throw new CannotWriteException(
                     "cannot write " + named + ": " + reason(Objects.requireNonNull(e.getCause())));
         }
+    }
+
+    /**
+     * Makes and writes the files on all processors. Those at the top come first: the page takes longest, and no
+     * processor should wait for it at the end.
+     */
+    private static void putAll(SortedMap<String, Content> files, FreshFolder fresh) {
+        Queue<Map.Entry<String, Content>> open = files.entrySet().stream()
+                .sorted(Comparator.comparingInt(file -> file.getKey().split("/", -1).length))
+                .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
+        IntStream.range(0, Runtime.getRuntime().availableProcessors())
+                .parallel()
+                .forEach(unused -> {
+                    try {
+                        for (var file = open.poll(); file != null; file = open.poll()) {
+                            fresh.put(file.getKey(), file.getValue());
+                        }
+                    } finally {
+                        open.clear(); // after a failure the others stop, too
+                    }
+                });
     }
 
     /**
