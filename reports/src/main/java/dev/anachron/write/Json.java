@@ -6,12 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,14 +22,20 @@ import tools.jackson.databind.node.ObjectNode;
  * exponents.
  */
 final class Json {
-    static final JsonMapper MAPPER = JsonMapper.builder()
-            .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
-            .build();
-
     /** Puts nothing between one value and the next. */
-    private static final ObjectWriter LINES = MAPPER.writer().withRootValueSeparator("");
+    private static final JsonFactory LINES =
+            JsonFactory.builder().rootValueSeparator("").build();
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    /** A mapper is slow to start, so only commands that write trees make one. */
+    static final class Trees {
+        static final JsonMapper MAPPER = JsonMapper.builder()
+                .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
+                .build();
+
+        private Trees() {}
+    }
 
     private Json() {}
 
@@ -46,19 +53,20 @@ final class Json {
         DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
         DefaultPrettyPrinter printer =
                 new DefaultPrettyPrinter().withObjectIndenter(indenter).withArrayIndenter(indenter);
-        String text = MAPPER.writer().with(printer).writeValueAsString(node);
+        String text = Trees.MAPPER.writer().with(printer).writeValueAsString(node);
         return (text + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** On one line, without a line end. */
     static String line(JsonNode node) {
-        return MAPPER.writeValueAsString(node);
+        return Trees.MAPPER.writeValueAsString(node);
     }
 
     /** Values that are written one by one, without a tree for each. The caller adds the line ends. */
     static Content lines(Consumer<JsonGenerator> lines) {
         return out -> {
-            JsonGenerator json = LINES.createGenerator(out); // closing it would also close the file
+            // Closing it would also close the file.
+            JsonGenerator json = LINES.createGenerator(ObjectWriteContext.empty(), out);
             try {
                 lines.accept(json);
                 json.flush();

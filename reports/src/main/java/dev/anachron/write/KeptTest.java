@@ -77,7 +77,7 @@ public record KeptTest(StoredResult expected) {
      * of versions.
      */
     private static ObjectNode expected(StoredResult result) {
-        ObjectNode node = Json.MAPPER.createObjectNode();
+        ObjectNode node = Json.object();
         node.put("format", ResultJson.FORMAT);
         MadeBy.put(node, result.version());
         node.put("scenario", result.scenario());

@@ -42,7 +42,7 @@ public final class ReportJson {
     private static final String PAGE_KEY = "page";
 
     /** Jackson writes doubles itself, since the text of the JDK differs between versions. */
-    static final JsonMapper MAPPER = Json.MAPPER
+    static final JsonMapper MAPPER = Json.Trees.MAPPER
             .rebuild()
             .annotationIntrospector(new Newer())
             .injectableValues(Newer.defaults())

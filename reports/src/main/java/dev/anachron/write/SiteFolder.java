@@ -79,8 +79,7 @@ public final class SiteFolder implements AutoCloseable {
         List<String> files = new ArrayList<>();
         if (Files.isRegularFile(mark)) {
             try {
-                for (JsonNode file :
-                        Json.MAPPER.readTree(Files.readString(mark)).path(FILES)) {
+                for (JsonNode file : JsonTree.of(Files.readString(mark)).path(FILES)) {
                     files.add(file.asString());
                 }
             } catch (JacksonException e) {

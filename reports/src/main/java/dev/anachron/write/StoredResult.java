@@ -150,7 +150,7 @@ public record StoredResult(
 
     private static JsonNode parse(Path file) throws DamagedResultException {
         try {
-            return Json.MAPPER.readTree(text(file));
+            return JsonTree.of(text(file));
         } catch (JacksonException e) {
             throw new DamagedResultException(file + ": is not JSON (" + Json.reason(e) + ")");
         }

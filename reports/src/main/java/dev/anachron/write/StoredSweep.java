@@ -28,7 +28,7 @@ public record StoredSweep(Path folder, Design design, long seeds) {
     public static StoredSweep read(Path folder) throws CannotWriteException {
         Path file = folder.resolve(SweepFolder.SUMMARY);
         try {
-            var node = Json.MAPPER.readTree(Files.readString(file));
+            var node = JsonTree.of(Files.readString(file));
             return new StoredSweep(
                     folder,
                     SweepJson.design(node.required("sweep")),
@@ -41,7 +41,7 @@ public record StoredSweep(Path folder, Design design, long seeds) {
 
     static Design design(Path file) throws IOException, CannotWriteException {
         try {
-            return SweepJson.design(Json.MAPPER.readTree(Files.readString(file)));
+            return SweepJson.design(JsonTree.of(Files.readString(file)));
         } catch (RuntimeException e) {
             throw new CannotWriteException(file + " is damaged; remove it and begin again");
         }

@@ -60,7 +60,7 @@ public final class StoredTransactions {
         try (BufferedReader in =
                 new BufferedReader(new InputStreamReader(open(file), StandardCharsets.UTF_8))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
-                JsonNode node = Json.MAPPER.readTree(line);
+                JsonNode node = JsonTree.of(line);
                 if (node.path("aborted").asBoolean(false)) {
                     aborted.add(operations.size());
                 }

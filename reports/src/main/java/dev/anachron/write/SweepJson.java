@@ -95,7 +95,7 @@ public final class SweepJson {
      * @throws RuntimeException if it is not a line of a sweep
      */
     static RunLine run(String line) {
-        JsonNode node = Json.MAPPER.readTree(line);
+        JsonNode node = JsonTree.of(line);
         String ended = node.required("ended").asString();
         return new RunLine(
                 node.required("variant").asString(),

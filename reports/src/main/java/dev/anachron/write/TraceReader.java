@@ -86,7 +86,7 @@ public final class TraceReader implements TraceLines, AutoCloseable {
 
     private TraceLine event(String text) throws DamagedResultException {
         try {
-            JsonNode node = Json.MAPPER.readTree(text);
+            JsonNode node = JsonTree.of(text);
             JsonNode at = node.path("atNanos");
             if (!at.canConvertToLong()) {
                 throw damaged(1, "has no whole number 'atNanos'");

@@ -11,6 +11,7 @@ import dev.anachron.history.Outcome;
 import dev.anachron.load.Nearest;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
+import dev.anachron.write.JsonTree;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -24,10 +25,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.exc.MismatchedInputException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads {@code history.jsonl}, which has one operation per line, in the order of their beginnings.
@@ -45,9 +43,6 @@ final class JsonHistory {
     private final Characters in;
     private final ObjectType type;
     private final Findings findings;
-    private final JsonMapper mapper = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
-            .build();
     private final List<Operation> operations = new ArrayList<>();
     private final Map<String, NodeId> parties = new HashMap<>();
     private final Map<String, String> keys = new HashMap<>();
@@ -134,7 +129,7 @@ final class JsonHistory {
 
     private JsonNode object(String text, int number) throws MalformedException {
         try {
-            JsonNode node = mapper.readTree(text);
+            JsonNode node = JsonTree.strict(text);
             if (!node.isObject()) {
                 throw new MalformedException(
                         number, 1, "this is no JSON object; expected one operation a line");
@@ -150,7 +145,7 @@ final class JsonHistory {
     }
 
     private static String what(JacksonException e, boolean last) {
-        if (e instanceof MismatchedInputException) {
+        if (e instanceof JsonTree.KeyTwiceException) {
             return "one of its fields is there twice; expected each once";
         } else if (e instanceof StreamConstraintsException) {
             return "this is deeper, or something in it is longer, than an operation can be";

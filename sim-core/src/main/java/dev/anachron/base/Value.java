@@ -109,6 +109,17 @@ public sealed interface Value extends Described {
         public void describe(Description to) {
             to.value(number);
         }
+
+        /** Written out for the same reason as {@link Version#equals}. */
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Int value && number == value.number;
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(number);
+        }
     }
 
     /** The answer of a conditional command: whether it took effect. */

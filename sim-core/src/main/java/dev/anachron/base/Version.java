@@ -1,5 +1,7 @@
 package dev.anachron.base;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A place in a replicated history. Each write has a version, and so has the state that a client has
  * seen.
@@ -30,6 +32,19 @@ public record Version(long epoch, long position) implements Comparable<Version> 
     /** The later of two. */
     public Version max(Version other) {
         return compareTo(other) >= 0 ? this : other;
+    }
+
+    /** Written out, since Java starts a record's own methods slowly, and checkers call them for every operation. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Version version
+                && position == version.position
+                && epoch == version.epoch;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(epoch) + Long.hashCode(position);
     }
 
     /** As in the literature on Raft: {@code 7@2}; without epochs, {@code 7}. */
