@@ -222,8 +222,8 @@ final class SiteCommand implements Callable<Integer> {
     /** Writes all pages in parallel; returns those of the scenarios. */
     private List<Site.Written> write(Site site, List<Site.Part> parts, List<Practice> practices)
             throws Exception {
-        int jobs = Math.min(Site.PAGES_AT_MOST, Runtime.getRuntime().availableProcessors());
-        ExecutorService workers = Executors.newFixedThreadPool(jobs, SiteCommand::worker);
+        ExecutorService workers =
+                Executors.newFixedThreadPool(Site.pagesAtOnce(), SiteCommand::worker);
         try {
             List<Future<Site.Written>> pages =
                     parts.stream().map(site::writing).map(workers::submit).toList();

@@ -1,5 +1,6 @@
 package dev.anachron.run;
 
+import dev.anachron.film.FilmText;
 import dev.anachron.load.Exercise;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Syllabus;
@@ -81,6 +82,11 @@ public final class Site {
         }
     }
 
+    /** The number of pages to make in parallel on this machine. */
+    public static int pagesAtOnce() {
+        return Math.min(PAGES_AT_MOST, Runtime.getRuntime().availableProcessors());
+    }
+
     /** Runs a scenario and writes its page. Several of these tasks may run in parallel. */
     public Callable<Written> writing(Part part) {
         return writing(part, part.loaded().scenario().name() + ".html");
@@ -89,9 +95,9 @@ public final class Site {
     /** Runs a scenario and writes its page into a file of this name. */
     public Callable<Written> writing(Part part, String file) {
         return () -> {
-            try (TraceStores stores = new TraceStores(scratch, TraceStores.room(PAGES_AT_MOST))) {
+            try (TraceStores stores = new TraceStores(scratch, TraceStores.room(pagesAtOnce()))) {
                 Report report = report(part, stores);
-                PageView page = PageView.of(report);
+                PageView page = PageView.of(report, FilmText::of);
                 String level = syllabus.level(report.scenario().name()).word();
                 SiteView.Entry entry = SiteView.Entry.of(
                         part.family(), level, report.scenario().tags(), page);
