@@ -273,7 +273,7 @@ final class FaultWorld implements World {
             count("crashes");
             process.crash(index);
         }
-        process.downBy.add(index);
+        process.downBy = process.downBy.with(index);
         return up;
     }
 
@@ -302,11 +302,12 @@ final class FaultWorld implements World {
     @Override
     public void endCrash(NodeId node) {
         SimProcess process = kernel.process(node);
-        boolean last = process.downBy.size() == 1 && process.downBy.contains(index);
+        boolean last =
+                process.downBy.contains(index) && process.downBy.without(index).isEmpty();
         if (last) {
             restart(node);
         } else {
-            process.downBy.remove(index);
+            process.downBy = process.downBy.without(index);
         }
     }
 

@@ -15,12 +15,12 @@ record FaultyDisk(FaultWorld fault, int index, SimProcess process, long nowNanos
 
     @Override
     public void stall() {
-        process.stalledBy.add(index);
+        process.stalledBy = process.stalledBy.with(index);
     }
 
     @Override
     public void fill() {
-        process.fullBy.add(index);
+        process.fullBy = process.fullBy.with(index);
     }
 
     @Override
@@ -48,7 +48,8 @@ record FaultyDisk(FaultWorld fault, int index, SimProcess process, long nowNanos
         process.workTime.slowNoMore(index);
         process.disk.mend(index);
         process.stallEnds(index);
-        if (process.fullBy.remove(index)) {
+        if (process.fullBy.contains(index)) {
+            process.fullBy = process.fullBy.without(index);
             fault.endCrash(process.id);
         }
     }

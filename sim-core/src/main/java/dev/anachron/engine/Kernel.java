@@ -69,7 +69,7 @@ final class Kernel implements Charges {
     /** The nodes that were traitors at some time. */
     private final SortedSet<NodeId> liars = new TreeSet<>();
     /** How clients use each shard, by its name. */
-    private final SortedMap<String, Service> services = new TreeMap<>();
+    private final Map<String, Service> services = new LinkedHashMap<>();
 
     /** The nodes that the client prepared last can reach, usually the same for the next one. */
     private @Nullable Reach reach;
@@ -456,7 +456,7 @@ final class Kernel implements Charges {
     }
 
     void restart(SimProcess process) {
-        List<Integer> crashes = List.copyOf(process.downBy);
+        Culprits crashes = process.downBy;
         int unreadableBy = process.disk.recover();
         if (unreadableBy == Disk.NOBODY) {
             Node fresh = create(process);
@@ -466,12 +466,13 @@ final class Kernel implements Charges {
         } else {
             recorder.processChanged(loop.nowNanos(), process, Change.REFUSED);
             count(unreadableBy, "startsRefused");
-            process.downBy.clear();
-            process.downBy.add(unreadableBy);
+            process.downBy = Culprits.NONE.with(unreadableBy);
         }
-        crashes.stream()
-                .filter(crash -> !actsOnAnybody(crash))
-                .forEach(crash -> faults.get(crash).undone());
+        crashes.forEach(crash -> {
+            if (!actsOnAnybody(crash)) {
+                faults.get(crash).undone();
+            }
+        });
     }
 
     /** Whether it keeps a process down, or would bring one down again with its next write. */

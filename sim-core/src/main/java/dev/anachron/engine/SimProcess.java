@@ -17,8 +17,6 @@ import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,16 +35,16 @@ final class SimProcess {
     final SimClock clock;
     final Disk<Durable> disk;
     /** The faults that keep it down, and those that hold it frozen. */
-    final SortedSet<Integer> downBy = new TreeSet<>();
+    Culprits downBy = Culprits.NONE;
 
-    final SortedSet<Integer> frozenBy = new TreeSet<>();
+    Culprits frozenBy = Culprits.NONE;
     /** The faults that make its writes wait, and those that make them fail. */
-    final SortedSet<Integer> stalledBy = new TreeSet<>();
+    Culprits stalledBy = Culprits.NONE;
 
-    final SortedSet<Integer> fullBy = new TreeSet<>();
+    Culprits fullBy = Culprits.NONE;
 
     /** The faults that will freeze it in the middle of its next handler. */
-    private final SortedSet<Integer> freezesWithin = new TreeSet<>();
+    private Culprits freezesWithin = Culprits.NONE;
 
     private final Kernel kernel;
     private final EventLoop loop;
@@ -167,7 +165,7 @@ final class SimProcess {
     void start(Node fresh) {
         node = fresh;
         starting = true;
-        downBy.clear();
+        downBy = Culprits.NONE;
         effects.open();
         try {
             fresh.start(effects);
@@ -181,7 +179,7 @@ final class SimProcess {
     void crash(int byFault) {
         node = null;
         writing = false;
-        downBy.add(byFault);
+        downBy = downBy.with(byFault);
         effects.clear();
         job.end();
         job.thaw();
@@ -190,8 +188,8 @@ final class SimProcess {
         requestsWaiting = 0;
         late.clear();
         timers.clear();
-        frozenBy.clear();
-        freezesWithin.clear();
+        frozenBy = Culprits.NONE;
+        freezesWithin = Culprits.NONE;
         recorder.processChanged(loop.nowNanos(), this, Change.CRASHED);
         kernel.changed(this);
     }
@@ -205,22 +203,24 @@ final class SimProcess {
             }
             job.freeze();
         }
-        frozenBy.add(byFault);
+        frozenBy = frozenBy.with(byFault);
     }
 
     void pauseWithinHandler(int byFault) {
-        freezesWithin.add(byFault);
+        freezesWithin = freezesWithin.with(byFault);
     }
 
     private void interrupt() {
         freezesWithin.forEach(this::pause);
-        freezesWithin.clear();
+        freezesWithin = Culprits.NONE;
     }
 
     /** Work that waited while the process was frozen joins the backlog: messages first, then late timers. */
     void resume(int byFault) {
-        freezesWithin.remove(byFault);
-        if (!frozenBy.remove(byFault) || !frozenBy.isEmpty()) {
+        boolean froze = frozenBy.contains(byFault);
+        freezesWithin = freezesWithin.without(byFault);
+        frozenBy = frozenBy.without(byFault);
+        if (!froze || !frozenBy.isEmpty()) {
             return;
         }
         recorder.processChanged(loop.nowNanos(), this, Change.RESUMED);
@@ -232,7 +232,9 @@ final class SimProcess {
 
     /** A write that has waited for the disk is made now. */
     void stallEnds(int byFault) {
-        if (stalledBy.remove(byFault) && stalledBy.isEmpty()) {
+        boolean stalled = stalledBy.contains(byFault);
+        stalledBy = stalledBy.without(byFault);
+        if (stalled && stalledBy.isEmpty()) {
             job.stallEnds();
         }
     }
@@ -269,7 +271,7 @@ final class SimProcess {
         if (node == null) {
             post.refuse(from, message, word, " is down");
             charges.count(downBy.last(), "messagesDropped");
-        } else if (isFull() && message instanceof Request) {
+        } else if (message instanceof Request && isFull()) {
             post.refuse(from, message, word, " has a full queue");
         } else if (job.isFrozen()) {
             door.add(message, word, loop.nowNanos());

@@ -7,9 +7,10 @@ import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import dev.anachron.trace.TraceEvent.Sent;
-
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How many requests of clients a node has not taken up yet. They wait for it, or are on their way:
@@ -17,11 +18,22 @@ import java.util.Map;
  */
 public final class WaitingRequests {
     private final Reader reader;
-    /** The node of each request that was not taken up. */
-    private final Map<Long, NodeId> waiting = new LinkedHashMap<>();
+    private final Map<NodeId, Queue> queues = new LinkedHashMap<>();
+    /** The numbers of requests, which ascend, and the queue of each; null if it has left. */
+    private long[] ids = new long[16];
 
-    private final Map<NodeId, Integer> lengths = new LinkedHashMap<>();
+    private @Nullable Queue[] waitsIn = new Queue[16];
+    private int size;
     private int longest;
+
+    private static final class Queue {
+        final NodeId node;
+        int length;
+
+        Queue(NodeId node) {
+            this.node = node;
+        }
+    }
 
     /** Is told every change. */
     @FunctionalInterface
@@ -67,31 +79,60 @@ public final class WaitingRequests {
         }
     }
 
-    /** A client sent a request. */
+    /** A client sent a request, whose number is greater than those of all earlier ones. */
     public void sent(long atNanos, long id, NodeId to) {
-        waiting.put(id, to);
-        change(atNanos, to, 1);
+        if (size == ids.length) {
+            makeRoom();
+        }
+        Queue queue = queues.computeIfAbsent(to, Queue::new);
+        ids[size] = id;
+        waitsIn[size++] = queue;
+        change(atNanos, queue, 1);
+    }
+
+    /** Forgets the requests that have left, and leaves at least half of the places free. */
+    private void makeRoom() {
+        int kept = 0;
+        for (int i = 0; i < size; i++) {
+            if (waitsIn[i] != null) {
+                ids[kept] = ids[i];
+                waitsIn[kept++] = waitsIn[i];
+            }
+        }
+        size = kept;
+        if (2 * size > ids.length) {
+            ids = Arrays.copyOf(ids, 2 * ids.length);
+            waitsIn = Arrays.copyOf(waitsIn, ids.length);
+        }
     }
 
     /** A request was taken up, or got lost. It may arrive twice. */
     public void left(long atNanos, long id) {
-        NodeId node = waiting.remove(id);
-        if (node != null) {
-            change(atNanos, node, -1);
+        int place = Arrays.binarySearch(ids, 0, size, id);
+        Queue queue = place < 0 ? null : waitsIn[place];
+        if (queue != null) {
+            waitsIn[place] = null;
+            change(atNanos, queue, -1);
         }
     }
 
     /** A node crashed, and what waited for it is gone. */
     public void crashed(long atNanos, NodeId node) {
-        waiting.values().removeIf(node::equals);
-        change(atNanos, node, -lengths.getOrDefault(node, 0));
+        Queue queue = queues.get(node);
+        if (queue == null || queue.length == 0) {
+            return;
+        }
+        for (int i = 0; i < size; i++) {
+            if (waitsIn[i] == queue) {
+                waitsIn[i] = null;
+            }
+        }
+        change(atNanos, queue, -queue.length);
     }
 
-    private void change(long atNanos, NodeId node, int by) {
-        if (by != 0) {
-            int length = lengths.merge(node, by, Integer::sum);
-            longest = Math.max(longest, length);
-            reader.changed(node, atNanos, length);
-        }
+    private void change(long atNanos, Queue queue, int by) {
+        queue.length += by;
+        longest = Math.max(longest, queue.length);
+        reader.changed(queue.node, atNanos, queue.length);
     }
 }

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogRemains implements Remains {
     private final SortedMap<NodeId, LogCopy> copies = new TreeMap<>();
+    /** The copy that was needed last, since a node usually notes several facts in a row. */
+    private @Nullable LogCopy latest;
+
     private final Map<Version, Executed> snapshots = new LinkedHashMap<>();
     /**
      * By entry, the facts of its execution by any node. There are different ones if the number of
@@ -75,7 +78,10 @@ final class LogRemains implements Remains {
     }
 
     private LogCopy copy(NodeId node) {
-        return copies.computeIfAbsent(node, unused -> new LogCopy(node, snapshots));
+        if (latest == null || !latest.node.equals(node)) {
+            latest = copies.computeIfAbsent(node, unused -> new LogCopy(node, snapshots));
+        }
+        return latest;
     }
 
     @Override
@@ -112,8 +118,12 @@ final class LogRemains implements Remains {
     }
 
     private boolean isKept(Entry change, LogCopy leading) {
-        return copies.values().stream()
-                .anyMatch(copy -> copy.has(change) && !copy.givesUp(change, leading));
+        for (LogCopy copy : copies.values()) {
+            if (copy.has(change) && !copy.givesUp(change, leading)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -180,12 +190,20 @@ final class LogRemains implements Remains {
         return appended;
     }
 
+    private static boolean hasContent(List<Noted> all, Described content) {
+        for (int i = 0; i < all.size(); i++) {
+            if (content(all.get(i).fact()).equals(content)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static void remember(Noted noted, Version entry, ByVersion<List<Noted>> in) {
         List<Noted> known = in.get(entry);
         if (known == null) {
             in.put(entry, List.of(noted));
-        } else if (known.stream()
-                .noneMatch(one -> content(one.fact()).equals(content(noted.fact())))) {
+        } else if (!hasContent(known, content(noted.fact()))) {
             List<Noted> more = new ArrayList<>(known);
             more.add(noted);
             in.put(entry, more);

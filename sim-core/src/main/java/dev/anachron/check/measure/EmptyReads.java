@@ -63,17 +63,19 @@ public final class EmptyReads implements CountedErrors {
     private static List<Operation> reads(Dossier run) {
         Map<String, Long> given = new LinkedHashMap<>();
         List<Operation> reads = new ArrayList<>();
-        run.history().operations().stream()
-                .filter(Operation::ok)
-                .filter(EmptyReads::givesValue)
-                .forEach(operation -> given.merge(
-                        operation.command().key(), operation.returnedNanos(), Math::min));
-        run.history().operations().stream()
-                .filter(operation -> operation.ok() && operation.isRead())
-                .filter(read -> given.getOrDefault(read.command().key(), Long.MAX_VALUE)
-                        < read.invokedNanos())
-                .sorted(Comparator.comparingInt(Operation::id))
-                .forEach(reads::add);
+        for (Operation operation : run.history().operations()) {
+            if (operation.ok() && givesValue(operation)) {
+                given.merge(operation.command().key(), operation.returnedNanos(), Math::min);
+            }
+        }
+        for (Operation read : run.history().operations()) {
+            Long givenNanos =
+                    read.ok() && read.isRead() ? given.get(read.command().key()) : null;
+            if (givenNanos != null && givenNanos < read.invokedNanos()) {
+                reads.add(read);
+            }
+        }
+        reads.sort(Comparator.comparingInt(Operation::id));
         return reads;
     }
 

@@ -39,6 +39,9 @@ final class SerializationSearch {
     private final boolean unknownSwaps;
     private final SingleCopy copy = new SingleCopy();
     private final int[] open;
+    /** By change, its place in the order of trying; valid for the changes of the latest choice. */
+    private final int[] urgency;
+
     private final Incidence out;
     private final BitSet done = new BitSet();
     private final BitSet free = new BitSet();
@@ -105,6 +108,7 @@ final class SerializationSearch {
         this.on = goal.order().dependencies();
         this.unknownSwaps = unknownSwaps;
         this.open = new int[on.size()];
+        this.urgency = new int[on.size()];
         this.out = goal.order().byStart();
         this.held = new Content[on.objects()];
         this.register = new boolean[on.objects()];
@@ -241,19 +245,18 @@ final class SerializationSearch {
                 found.add(i);
             }
         }
-        int[] urgency = new int[on.size()];
         found.forEach(change -> urgency[change] = on.operation(change).ok() ? change : NEVER);
         for (int i = free.nextSetBit(0); i >= 0; i = free.nextSetBit(i + 1)) {
             Value wanted = wanted(i);
             if (wanted != null) {
-                hurry(found, urgency, i, wanted);
+                hurry(found, i, wanted);
             }
         }
         found.sort((one, other) -> Integer.compare(urgency[one], urgency[other]));
         return found.stream().mapToInt(i -> i).toArray();
     }
 
-    private void hurry(List<Integer> changes, int[] urgency, int waiting, Value wanted) {
+    private void hurry(List<Integer> changes, int waiting, Value wanted) {
         for (int change : changes) {
             boolean gives = on.object(change) == on.object(waiting)
                     && wanted.equals(Effect.of(on.operation(change)));

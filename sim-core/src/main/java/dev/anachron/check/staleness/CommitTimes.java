@@ -163,7 +163,7 @@ public final class CommitTimes {
             }
         }
         for (Operation write : Durability.binding(part)) {
-            if (cuts.stream().anyMatch(cut -> cut.removes(write))) {
+            if (!cuts.isEmpty() && cuts.stream().anyMatch(cut -> cut.removes(write))) {
                 continue;
             }
             Version entry = write.version();

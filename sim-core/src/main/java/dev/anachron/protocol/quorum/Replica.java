@@ -225,7 +225,7 @@ final class Replica {
 
     private void forget(Predicate<Hint> which, Outbox out) {
         List<Hint> gone = hints.stream().filter(which).toList();
-        hints.removeAll(gone);
+        hints.removeIf(which);
         gone.forEach(hint -> out.note(new Fact.Stored(hint.cell().version(), Holding.DISCARDED)));
     }
 

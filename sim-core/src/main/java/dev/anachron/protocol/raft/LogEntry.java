@@ -142,6 +142,12 @@ record LogEntry(Version version, Content content) implements RaftDurable {
         return null;
     }
 
+    /** As the default, but Java can see which {@code describe} it is. A message may have many entries. */
+    @Override
+    public void mixInto(Fingerprint to) {
+        describe(to);
+    }
+
     @Override
     public void describe(Description to) {
         to.value(version).value(content);

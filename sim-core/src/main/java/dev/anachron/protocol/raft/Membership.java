@@ -52,7 +52,7 @@ final class Membership {
         if (!(server.role() instanceof Leader leader) || server.isChanging()) {
             return; // one at a time: old and new majorities overlap (section 4.1)
         }
-        if (!server.isMember(server.self())) {
+        if (!server.isMemberItself()) {
             server.becomeFollower(null, out); // its own removal is committed (section 4.2.2)
             return;
         }

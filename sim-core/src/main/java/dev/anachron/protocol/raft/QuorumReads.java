@@ -66,7 +66,7 @@ final class QuorumReads {
         for (NodeId peer : server.peers()) {
             out.send(peer, new AskCopy(ticket, key));
         }
-        if (server.isMember(server.self())) {
+        if (server.isMemberItself()) {
             onTellCopy(server.self(), own(ticket, key), out);
         }
     }

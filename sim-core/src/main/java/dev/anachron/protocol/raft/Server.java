@@ -41,6 +41,8 @@ final class Server {
     private Configuration configuration;
 
     private long configurationIndex;
+    /** Whether that configuration has this server; a leader asks after every message. */
+    private boolean isMemberItself;
 
     // Volatile state on all servers; lastApplied is the replica's
     private long commitIndex;
@@ -257,8 +259,7 @@ final class Server {
         saveLog(entry, out);
         out.note(new Fact.Append(entry.version(), entry.content()));
         if (entry.content() instanceof Configuration latest) {
-            configuration = latest;
-            configurationIndex = entry.index();
+            use(latest, entry.index());
         }
     }
 
@@ -310,6 +311,10 @@ final class Server {
         return members().contains(node);
     }
 
+    boolean isMemberItself() {
+        return isMemberItself;
+    }
+
     /** Learners get the log and have no vote, as new servers that catch up (dissertation, section 4.2.1). */
     List<NodeId> learners() {
         return settings.learners(context.nodes()).stream()
@@ -354,12 +359,17 @@ final class Server {
     /** A server that is not a member does not start elections, unless the change is not committed yet. */
     boolean mayStand() {
         return !isWitness(self())
-                && (isMember(self()) || (isChanging() && !learners().contains(self())));
+                && (isMemberItself || (isChanging() && !learners().contains(self())));
     }
 
     private void useLatestConfiguration() {
-        configurationIndex = lastConfigurationUpTo(log.lastIndex());
-        configuration = configurationAt(log.lastIndex());
+        use(configurationAt(log.lastIndex()), lastConfigurationUpTo(log.lastIndex()));
+    }
+
+    private void use(Configuration latest, long index) {
+        configuration = latest;
+        configurationIndex = index;
+        isMemberItself = isMember(self());
     }
 
     /** The configuration as of an entry of the log. */
