@@ -72,9 +72,11 @@ public final class Performance {
     }
 
     private void commands() throws IOException {
-        Path root = Path.of(".");
-        replace("start", 1, Ratios.java() + "; medians.\n\n" + Commands.start(root));
-        replace("sweeps", 1, Ratios.java() + "; medians.\n\n" + Commands.sweeps(root));
+        try (Launcher launcher = new Launcher(Path.of("."))) {
+            Commands commands = new Commands(launcher);
+            replace("start", 1, Ratios.java() + "; medians.\n\n" + commands.start());
+            replace("sweeps", 1, Ratios.java() + "; medians.\n\n" + commands.sweeps());
+        }
         Files.writeString(page, text);
     }
 

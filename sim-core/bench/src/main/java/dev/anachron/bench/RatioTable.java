@@ -39,10 +39,11 @@ final class RatioTable {
             """;
     private static final String DIGEST_HEAD = """
 
-            What the digest adds to the processor time of the same run without it.
+            What the digest adds to the processor time of the same run without it; in brackets how many
+            times as long that run takes.
 
-            | | digest |
-            |---|---|
+            | | digest | the run without it |
+            |---|---|---|
             """;
 
     private final Map<String, Map<Contender, List<Double>>> costs = new LinkedHashMap<>();
@@ -121,8 +122,12 @@ final class RatioTable {
                         bytes(of, Contender.PLAIN),
                         bytes(of, Contender.SSJ_SPLAY))));
         text.append(DIGEST_HEAD);
-        digests.forEach((load, shares) ->
-                text.append(format("| " + load + " | %+.1f %% |\n", 100 * median(shares))));
+        digests.forEach((load, shares) -> text.append(String.format(
+                Locale.ROOT,
+                "| %s | %+.1f %% | (%.2f) |\n",
+                load,
+                100 * median(shares),
+                1 / (1 + median(shares)))));
         return text.toString();
     }
 

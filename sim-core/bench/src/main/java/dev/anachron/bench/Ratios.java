@@ -1,10 +1,13 @@
 package dev.anachron.bench;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.Result;
@@ -78,9 +81,22 @@ public final class Ratios {
     static String java() {
         return "JDK %s, %s, %d processors"
                 .formatted(
-                        Runtime.version().feature(),
-                        System.getProperty("os.arch"),
+                        System.getProperty("java.version"),
+                        processor(),
                         Runtime.getRuntime().availableProcessors());
+    }
+
+    /** Its name if Linux tells it, and otherwise its architecture. */
+    private static String processor() {
+        String architecture = System.getProperty("os.arch");
+        try (Stream<String> lines = Files.lines(Path.of("/proc/cpuinfo"))) {
+            return lines.filter(line -> line.startsWith("model name"))
+                    .map(line -> line.substring(line.indexOf(':') + 1).strip())
+                    .findFirst()
+                    .orElse(architecture);
+        } catch (IOException noLinux) {
+            return architecture;
+        }
     }
 
     private void hold() throws RunnerException {

@@ -35,7 +35,7 @@ final class Slower {
             if (ratio < once * (1 - DRIFT)) {
                 slower.add(String.format(
                         Locale.ROOT,
-                        "%s takes %.2f times as long as ours; it was %.2f times",
+                        "%s takes %.3g times as long as ours; it was %.3g times",
                         what,
                         ratio,
                         once));
@@ -47,7 +47,11 @@ final class Slower {
     private static Map<String, Double> ratios(String table, int names) {
         Map<String, Double> ratios = new LinkedHashMap<>();
         List<String> head = List.of();
-        for (String line : table.lines().filter(one -> one.startsWith("|")).toList()) {
+        for (String line : table.lines().toList()) {
+            if (!line.startsWith("|")) {
+                head = List.of(); // another table may follow
+                continue;
+            }
             List<String> cells = cells(line);
             if (head.isEmpty()) {
                 head = cells;

@@ -36,6 +36,19 @@ class RatioTableTest {
                         ROW + ": etcd's raft takes 4.00 times as long as ours; it was 5.00 times");
     }
 
+    @Test
+    void aDigestThatCostsMoreIsNamed() {
+        assertThat(Slower.than(withDigest(0.15), withDigest(0.35), 1))
+                .containsExactly(
+                        "pp20: the run without it takes 0.740 times as long as ours; it was 0.870 times");
+    }
+
+    private static String withDigest(double share) {
+        RatioTable table = new RatioTable();
+        table.digest("pp20", share);
+        return table.extras();
+    }
+
     private static String withEtcd(String cell) {
         return new RatioTable().costs() + "| " + ROW + " | 2,000 |  |  |  |  | " + cell + " |\n";
     }
