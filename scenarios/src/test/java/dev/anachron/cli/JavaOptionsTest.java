@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,12 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The options with which the script starts Java. A stand-in for Java prints them. */
 @DisabledOnOs(OS.WINDOWS)
 class JavaOptionsTest {
-    /** Gives the archive of a run the name that the script looks for, and starts the script. */
-    private static final String START = """
+    /** Gives the archive of a run the name that the script looks for. */
+    private static final String PREPARE = """
             chmod +x java/bin/java
             sum=$(printf '%s' "$ANACHRON_JAVA_HOME $(pwd -P)/lib/anachron.jar" | cksum | tr ' ' -)
             touch "cache/anachron/classes-$1-$sum.aot" "cache/anachron/classes-$1-$sum.jsa"
-            exec sh bin/anachron $2
+            mkdir "cache/anachron/checks-$1-$sum.jsa.new" # so that a check writes none
             """;
 
     @TempDir
@@ -68,23 +69,49 @@ class JavaOptionsTest {
         assertThat(options("17", command, "")).containsSequence(Jar.options(command));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "sweep", "check"})
+    void theUsersCollectorIsTheOnlyOne(String command) throws IOException {
+        assertThat(options("17", command, "-XX:+UseG1GC"))
+                .filteredOn(option -> option.endsWith("GC"))
+                .containsExactly("-XX:+UseG1GC");
+    }
+
+    /** The writer of an archive waits for Java's end, which such a caller notices only after the end of the output. */
+    @Test
+    void aCallerCanReadTheWholeOutputOfTheFirstCheck() throws Exception {
+        Process caller = started("17", "check", "", """
+                mkfifo pipe
+                sh bin/anachron $2 >pipe &
+                exec cat pipe
+                """);
+        boolean ended = caller.waitFor(1, TimeUnit.MINUTES);
+        caller.destroy();
+        assertThat(ended).isTrue();
+        assertThat(caller.exitValue()).isZero();
+    }
+
     private List<String> options(String java, String command, String own) throws IOException {
+        Process script = started(java, command, own, "exec sh bin/anachron $2");
+        return new String(script.getInputStream().readAllBytes(), UTF_8).lines().toList();
+    }
+
+    private Process started(String java, String command, String own, String last)
+            throws IOException {
         Path root = folder.toRealPath();
         write("bin/anachron", Files.readString(Path.of("../anachron")));
         Files.setLastModifiedTime(write("lib/anachron.jar", ""), FileTime.fromMillis(0));
         write("java/release", "JAVA_VERSION=\"" + java + "\"\n");
         write("java/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
         Files.createDirectories(root.resolve("cache/anachron"));
-        ProcessBuilder start = new ProcessBuilder("sh", "-c", START, "sh", java, command)
+        ProcessBuilder start = new ProcessBuilder("sh", "-c", PREPARE + last, "sh", java, command)
                 .directory(root.toFile())
                 .redirectErrorStream(true);
         start.environment().keySet().retainAll(List.of("PATH"));
         start.environment().put("ANACHRON_JAVA_HOME", root.resolve("java").toString());
         start.environment().put("ANACHRON_JAVA_OPTS", own);
         start.environment().put("XDG_CACHE_HOME", root.resolve("cache").toString());
-        return new String(start.start().getInputStream().readAllBytes(), UTF_8)
-                .lines()
-                .toList();
+        return start.start();
     }
 
     private Path write(String path, String text) throws IOException {
