@@ -220,14 +220,30 @@ public final class SweepFolder implements AutoCloseable {
         }
         int cells = design.cells().size();
         List<RunLine> runs = new ArrayList<>();
-        for (String line : Files.readAllLines(file)) {
-            runs.add(SweepJson.run(line));
-        }
-        for (int from = 0; from + cells <= runs.size(); from += cells) {
-            List<RunLine> seed = List.copyOf(runs.subList(from, from + cells));
-            early.put(seed.get(0).seed(), seed);
+        try (BufferedReader in = Files.newBufferedReader(file)) {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                RunLine run = SweepJson.run(line);
+                if (!follows(run, runs)) {
+                    break;
+                }
+                runs.add(run);
+                if (runs.size() == cells) {
+                    early.put(run.seed(), List.copyOf(runs));
+                    runs.clear();
+                }
+            }
+        } catch (JacksonException | IllegalArgumentException | CharacterCodingException e) {
+            // The runs from a damaged line on are made again.
         }
         Files.delete(file);
+    }
+
+    /** Whether a run is that of the next cell, for the same seed as those before. */
+    private boolean follows(RunLine run, List<RunLine> before) {
+        Cell cell = design.cells().get(before.size());
+        return run.variant().equals(cell.variant())
+                && run.sets().equals(cell.sets())
+                && (before.isEmpty() || before.get(0).seed() == run.seed());
     }
 
     /** The number of finished seeds without a gap, from the first on. */

@@ -215,6 +215,23 @@ class SweepTest {
         assertThat(files("begun")).isEqualTo(whole);
     }
 
+    @Test
+    void damagedRunsBeyondTheGapAreMadeAgain() throws Exception {
+        sweep("whole");
+        List<String> lines = file("whole", "sweep.jsonl").lines().toList();
+        List<List<String>> damaged = List.of(
+                List.of(lines.get(7), lines.get(19).substring(0, 40)),
+                List.of(lines.get(7) + lines.get(7), lines.get(19)),
+                List.of(lines.get(7), lines.get(20)),
+                List.of(lines.get(19), lines.get(7)));
+        for (List<String> early : damaged) {
+            Path unfinished = Files.createDirectories(folder.resolve("begun/unfinished"));
+            Files.writeString(unfinished.resolve("early.jsonl"), text(early));
+            assertThat(sweep("begun", "--resume").err()).contains("ran 24 runs");
+            assertThat(file("begun", "sweep.jsonl")).isEqualTo(text(lines));
+        }
+    }
+
     private static String text(List<String> lines) {
         return String.join("\n", lines) + "\n";
     }
