@@ -95,6 +95,11 @@ public final class ReportJson {
                 json.writePOJOProperty(PAGE_KEY, page);
                 json.writeEndObject();
                 json.writeRaw('\n');
+            } catch (JacksonException e) {
+                if (e.getCause() instanceof IOException ofFile) {
+                    throw ofFile; // a full disk or an interruption, which Jackson has wrapped
+                }
+                throw e;
             }
         };
     }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -93,7 +94,8 @@ public final class TraceReader implements TraceLines, AutoCloseable {
             }
             return new TraceLine(at.longValue(), text(node, "place"), text(node, "text"));
         } catch (JacksonException e) {
-            int column = Math.max(1, e.getLocation().getColumnNr());
+            TokenStreamLocation place = e.getLocation(); // null for what is nested too deeply
+            int column = place == null ? 1 : Math.max(1, place.getColumnNr());
             throw damaged(column, "is not JSON (" + Json.reason(e) + ")");
         }
     }

@@ -9,6 +9,8 @@ import dev.anachron.figure.Series;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.report.Report;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +71,20 @@ class ReportJsonTest {
                 .containsKeys("report.html", "charts/contact-sheet.png", "base/charts/latency.png")
                 .containsKeys("lease/charts/latency.svg", "lease/charts/timeline.svg")
                 .satisfies(again -> assertThat(bytes(files)).containsAllEntriesOf(again));
+    }
+
+    @Test
+    void aFullDiskIsNoFaultOfTheProgram() {
+        OutputStream full = new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                throw new IOException("No space left on device");
+            }
+        };
+        Content content = ReportJson.content(PageView.of(Example.report("base")), "");
+        assertThatThrownBy(() -> content.writeTo(full))
+                .isInstanceOf(IOException.class)
+                .hasMessage("No space left on device");
     }
 
     /** Java 17 itself writes 2 to the power of -44 with one digit more. */

@@ -58,6 +58,14 @@ class TraceReaderTest {
     }
 
     @Test
+    void aLineThatIsNestedTooDeeplyIsShown() throws Exception {
+        Path file = Files.writeString(folder.resolve("trace.jsonl"), "[".repeat(5000) + "\n");
+        try (TraceReader reader = TraceReader.open(file)) {
+            assertThatThrownBy(reader::next).hasMessageStartingWith(file + ":1:1: is not JSON");
+        }
+    }
+
+    @Test
     void aMissingTraceIsSaidSo() {
         assertThatThrownBy(() -> TraceReader.open(folder.resolve("trace.jsonl")))
                 .isInstanceOf(DamagedResultException.class)
