@@ -42,7 +42,7 @@ final class SweepArguments {
 
     @Option(
             names = "--until",
-            paramLabel = "±P%%",
+            paramLabel = "±P%",
             converter = EnoughConverter.class,
             description = "Stop as soon as each probability is known to within P %% on either side;"
                     + " checked after every hundred seeds.")

@@ -59,7 +59,7 @@ class CommandsReferenceTest {
         for (OptionSpec option : spec.options()) {
             if (!COMMON.contains(option.longestName())) {
                 boolean flag = option.arity().max() == 0;
-                String label = flag ? "" : " " + option.paramLabel().replace("%%", "%");
+                String label = flag ? "" : " " + option.paramLabel();
                 rows.add(row(option.longestName() + label, option.description()));
             }
         }
