@@ -23,8 +23,6 @@ final class Copies {
     private final DeflateBlocks blocks = new DeflateBlocks();
     /** Positions before this one are in the tables. */
     private int entered;
-    /** The four bytes at the last of these positions, the first one lowest. */
-    private int four;
 
     /** The length of the last match. */
     private int length;
@@ -33,9 +31,6 @@ final class Copies {
 
     Copies(byte[] content) {
         this.content = content;
-        for (int i = 0; i < Math.min(SHORTEST - 1, content.length); i++) {
-            four |= (content[i] & 0xFF) << (Byte.SIZE * (i + 1));
-        }
     }
 
     byte[] packed() {
@@ -100,9 +95,11 @@ final class Copies {
         if (at + SHORTEST > content.length) {
             return -1;
         }
-        four = (four >>> Byte.SIZE) | (content[at + SHORTEST - 1] << (Integer.SIZE - Byte.SIZE));
-        // The highest bits of the product with 2^32 divided by the golden ratio (Knuth, volume 3,
-        // 6.4).
+        int four = (content[at] & 0xFF)
+                | (content[at + 1] & 0xFF) << 8
+                | (content[at + 2] & 0xFF) << 16
+                | content[at + 3] << 24;
+        // Multiplicative hashing with the golden ratio (Knuth, volume 3, 6.4).
         int hash = (four * 0x9E3779B1) >>> (Integer.SIZE - HASH_BITS);
         int place = latest[hash];
         latest[hash] = at + 1;

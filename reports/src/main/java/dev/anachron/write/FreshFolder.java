@@ -96,8 +96,8 @@ final class FreshFolder implements AutoCloseable {
     }
 
     void add(String path, Content content) throws IOException {
-        Content ready =
-                content.ready(); // without the lock: an interruption must not wait for a picture
+        // Drawn outside the lock, so that Ctrl+C need not wait for a picture.
+        Content ready = content.ready();
         unlessEnded(() -> write(path, ready));
     }
 
