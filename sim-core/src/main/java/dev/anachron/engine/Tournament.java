@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * played again. Their number is the logarithm of the number of seats.
  *
  * <p>A player is a number that consists of the time and, in the low bits, the seat. The smaller
- * number wins. This is computed by arithmetic without a branch: no processor can predict which of
+ * number wins. Java compiles this choice without a branch: no processor can predict which of
  * two events is earlier, and a wrong prediction costs more than all matches up to the final. The
  * order of scheduling is compared only between events of one instant.
  *
@@ -222,8 +222,7 @@ final class Tournament {
         if (((one ^ other) - 1) >>> SEAT_BITS == 0) {
             return entries.sequence(seatOf(one)) < entries.sequence(seatOf(other)) ? one : other;
         }
-        long difference = one - other;
-        return other + (difference & (difference >> (Long.SIZE - 1)));
+        return one < other ? one : other;
     }
 
     private static int seatOf(long player) {
