@@ -58,6 +58,11 @@ public interface Description {
     /** The description of another object. */
     Description value(Described other);
 
+    /** An entry of a log: its version, then its content. */
+    default Description entry(Version version, Described content) {
+        return value(version).value(content);
+    }
+
     /** {@code [first, second]}; nothing if the list is empty. */
     Description list(List<? extends Described> items);
 

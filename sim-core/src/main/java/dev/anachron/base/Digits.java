@@ -43,6 +43,16 @@ public final class Digits {
                 rounded -> rounded.signum() == 0 || rounded.compareTo(HUNDRED) == 0);
     }
 
+    /** {@code 4,000}. Java's formatter would take ten milliseconds to start. */
+    public static String grouped(long number) {
+        StringBuilder text = new StringBuilder(Long.toString(number));
+        int first = number < 0 ? 1 : 0;
+        for (int at = text.length() - 3; at > first; at -= 3) {
+            text.insert(at, ',');
+        }
+        return text.toString();
+    }
+
     private static String text(double number, int decimals, Predicate<BigDecimal> misleads) {
         if (!Double.isFinite(number)) {
             return Double.isNaN(number) ? "NaN" : number > 0 ? "Infinity" : "-Infinity";

@@ -19,8 +19,18 @@ public final class Fingerprint implements Description {
 
     /** As {@link #of}, but reuses this object. */
     public long take(Described described) {
+        described.describe(begin());
+        return hash();
+    }
+
+    /** Forgets what was described so far. */
+    public Description begin() {
         state = 0;
-        described.describe(this);
+        return this;
+    }
+
+    /** The fingerprint of what was described since {@link #begin}. */
+    public long hash() {
         return state;
     }
 
@@ -120,6 +130,14 @@ public final class Fingerprint implements Description {
     @Override
     public Description value(Described other) {
         other.mixInto(this);
+        return this;
+    }
+
+    /** As the default. But logs have few kinds of content, and here Java can see which one it is. */
+    @Override
+    public Description entry(Version version, Described content) {
+        value(version);
+        content.mixInto(this);
         return this;
     }
 

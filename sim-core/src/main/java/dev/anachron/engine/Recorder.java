@@ -2,7 +2,7 @@ package dev.anachron.engine;
 
 import dev.anachron.base.ClockLine;
 import dev.anachron.base.Command;
-import dev.anachron.base.Described;
+import dev.anachron.base.Description;
 import dev.anachron.base.Digest;
 import dev.anachron.base.Fingerprint;
 import dev.anachron.base.Fnv;
@@ -113,8 +113,12 @@ final class Recorder {
         digest.mix(atNanos, kindAndParties(kind, party, other));
     }
 
-    private void digest(long atNanos, int kind, int party, int other, Described content) {
-        digest.mix(atNanos, kindAndParties(kind, party, other), fingerprint.take(content));
+    /**
+     * Adds an event whose content has just described itself. Callers ask for that, because each of them meets
+     * few classes, and Java can then inline their descriptions.
+     */
+    private void digestDescribed(long atNanos, int kind, int party, int other) {
+        digest.mix(atNanos, kindAndParties(kind, party, other), fingerprint.hash());
     }
 
     private static long kindAndParties(int kind, int party, int other) {
@@ -128,7 +132,8 @@ final class Recorder {
         if (digesting) {
             if (this.message != message) {
                 this.message = message;
-                messageFingerprint = fingerprint.take(message);
+                message.describe(fingerprint.begin());
+                messageFingerprint = fingerprint.hash();
             }
             long parties = kindAndParties(SENT, from.index, to.index);
             digest.mix(atNanos, parties, messageFingerprint);
@@ -181,7 +186,8 @@ final class Recorder {
     /** Records that a fault replaced a message. The trace shows the new one at its delivery. */
     void altered(long atNanos, long id, Message into) {
         if (digesting) {
-            digest(atNanos, ALTERED, 0, 0, into);
+            into.describe(fingerprint.begin());
+            digestDescribed(atNanos, ALTERED, 0, 0);
             digest.mix(id);
         }
     }
@@ -189,7 +195,8 @@ final class Recorder {
     void timerFired(long atNanos, long dueNanos, SimProcess process, Timer timer) {
         lastNanos = atNanos;
         if (digesting) {
-            digest(atNanos, TIMER, process.index, dueNanos == atNanos ? 0 : 1, timer);
+            timer.describe(fingerprint.begin());
+            digestDescribed(atNanos, TIMER, process.index, dueNanos == atNanos ? 0 : 1);
             if (dueNanos != atNanos) {
                 digest.mix(dueNanos);
             }
@@ -202,7 +209,8 @@ final class Recorder {
     void saved(long atNanos, SimProcess process, Durable durable) {
         lastNanos = atNanos;
         if (digesting) {
-            digest(atNanos, SAVED, process.index, 0, durable);
+            durable.describe(fingerprint.begin());
+            digestDescribed(atNanos, SAVED, process.index, 0);
         }
         if (sink != null) {
             sink.take(new TraceEvent.Saved(atNanos, process.id, durable));
@@ -212,17 +220,32 @@ final class Recorder {
     void noted(long atNanos, SimProcess process, Fact fact) {
         lastNanos = atNanos;
         if (digesting) {
-            digest(atNanos, NOTED, process.index, 0, fact);
+            describe(fact, fingerprint.begin());
+            digestDescribed(atNanos, NOTED, process.index, 0);
         }
         if (insights != null) {
             insights.take(new TraceEvent.Noted(atNanos, process.id, fact));
         }
     }
 
+    /** Every node notes these three for every entry; Java inlines a description only if it knows the class. */
+    private static void describe(Fact fact, Description to) {
+        if (fact instanceof Fact.Append append) {
+            append.describe(to);
+        } else if (fact instanceof Fact.Commit commit) {
+            commit.describe(to);
+        } else if (fact instanceof Fact.Apply apply) {
+            apply.describe(to);
+        } else {
+            fact.describe(to);
+        }
+    }
+
     void invoked(long atNanos, int operation, NodeId client, Command command) {
         lastNanos = atNanos;
         if (digesting) {
-            digest(atNanos, INVOKED, 0, 0, command);
+            command.describe(fingerprint.begin());
+            digestDescribed(atNanos, INVOKED, 0, 0);
             digest.mix(operation);
             digest.mix(client);
         }
@@ -240,7 +263,8 @@ final class Recorder {
             Value value) {
         lastNanos = atNanos;
         if (digesting) {
-            digest(atNanos, COMPLETED, 0, 0, value);
+            value.describe(fingerprint.begin());
+            digestDescribed(atNanos, COMPLETED, 0, 0);
             digest.mix(operation);
             digest.mix(outcome);
         }

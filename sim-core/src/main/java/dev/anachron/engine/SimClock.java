@@ -38,7 +38,8 @@ final class SimClock implements LocalClock {
         this.charges = charges;
         this.loop = loop;
         this.own = own;
-        this.untouched = new ClockLine(0, own.offsetNanos(), own.driftPpb());
+        ClockLine line = new ClockLine(0, own.offsetNanos(), own.driftPpb());
+        this.untouched = line.isTrue() ? ClockLine.TRUE : line; // one for all right clocks
         this.monotonic = untouched;
         this.wall = untouched;
     }

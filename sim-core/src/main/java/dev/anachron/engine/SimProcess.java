@@ -448,8 +448,13 @@ final class SimProcess {
 
     private void work(@Nullable Message message) {
         effects.close();
-        job.begin();
         boolean writes = effects.saveCount > 0;
+        if (!writes && workTime.isInstant() && freezesWithin.isEmpty()) {
+            starting = false;
+            apply(effects);
+            return;
+        }
+        job.begin();
         if (writes && !fullBy.isEmpty()) {
             charges.count(fullBy.last(), "writesFailed");
             kernel.fault(fullBy.last()).crash(id);

@@ -85,7 +85,7 @@ public sealed interface Fact extends Described {
     record Append(Version entry, Described content) implements Fact {
         @Override
         public void describe(Description to) {
-            to.word("append").value(entry).value(content);
+            to.word("append").entry(entry, content);
         }
     }
 
@@ -113,7 +113,7 @@ public sealed interface Fact extends Described {
             implements Fact {
         @Override
         public void describe(Description to) {
-            to.word("apply").value(entry).value(content);
+            to.word("apply").entry(entry, content);
             if (!effective && command != null && !command.readsOnly()) {
                 to.word("(no effect)");
             }
@@ -129,7 +129,7 @@ public sealed interface Fact extends Described {
     record Accepted(Version proposal, Described value) implements Fact {
         @Override
         public void describe(Description to) {
-            to.word("accepted").value(proposal).value(value);
+            to.word("accepted").entry(proposal, value);
         }
     }
 
@@ -144,7 +144,7 @@ public sealed interface Fact extends Described {
             Version proposal, Described value, @Nullable Command command) implements Fact {
         @Override
         public void describe(Description to) {
-            to.word("chosen").value(proposal).value(value);
+            to.word("chosen").entry(proposal, value);
         }
     }
 

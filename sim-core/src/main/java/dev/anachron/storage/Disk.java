@@ -1,5 +1,6 @@
 package dev.anachron.storage;
 
+import dev.anachron.base.Few;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 
@@ -55,7 +56,7 @@ public final class Disk<T> {
     /** Whether the power has failed since the process last started. */
     private boolean isOff;
 
-    private final List<Losing> losing = new ArrayList<>();
+    private List<Losing> losing = List.of();
     /** The faults that let a power cut damage a write, the latest one last. */
     private final List<Integer> tornBy = new ArrayList<>();
 
@@ -239,7 +240,7 @@ public final class Disk<T> {
 
     /** From now on, each completed write may be lost at the next crash or power cut. */
     public void lose(int fault, double share, RandomStream random) {
-        losing.add(new Losing(fault, share, random));
+        losing = Few.with(losing, new Losing(fault, share, random));
     }
 
     /**
@@ -269,7 +270,7 @@ public final class Disk<T> {
 
     /** Ends this fault's effect on later writes. */
     public void mend(int fault) {
-        losing.removeIf(one -> one.by() == fault);
+        losing = Few.without(losing, one -> one.by() == fault);
         tornBy.removeIf(by -> by == fault);
     }
 }

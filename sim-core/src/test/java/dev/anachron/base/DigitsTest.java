@@ -2,9 +2,11 @@ package dev.anachron.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DigitsTest {
     @ParameterizedTest
@@ -23,6 +25,12 @@ class DigitsTest {
     })
     void nothingIsRoundedToAWholeNumberThatItIsNot(double number, int decimals, String text) {
         assertThat(Digits.text(number, decimals)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 999, -999, 1_000, -100_000, 1_234_567, Long.MIN_VALUE})
+    void digitsAreGroupedAsByJava(long number) {
+        assertThat(Digits.grouped(number)).isEqualTo(String.format(Locale.ROOT, "%,d", number));
     }
 
     @Test

@@ -40,6 +40,16 @@ class FingerprintTest {
         }
     }
 
+    /** The hashes of stored runs depend on this. */
+    @Test
+    void anEntryCountsAsItsVersionAndItsContent() {
+        Version version = new Version(2, 7);
+        Described content = new Command.Write("x", 1);
+
+        assertThat(Fingerprint.of(to -> to.entry(version, content)))
+                .isEqualTo(Fingerprint.of(to -> to.value(version).value(content)));
+    }
+
     @Test
     void textsAreToldApart() {
         List<Described> texts = List.of(

@@ -150,6 +150,6 @@ record LogEntry(Version version, Content content) implements RaftDurable {
 
     @Override
     public void describe(Description to) {
-        to.value(version).value(content);
+        to.entry(version, content);
     }
 }

@@ -5,7 +5,6 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 
 import java.util.List;
-import java.util.Set;
 
 /**
  * The settings of {@link RaftProtocol}, typed.
@@ -36,7 +35,7 @@ import java.util.Set;
  * @param sessionWaitNanos the time for which a server that is behind keeps a read
  * @param commitWait whether a leader executes a command only when the time of its entry is
  *     certainly past
- * @param bugs the broken rules
+ * @param rules the rules, of which the scenario may break some
  */
 record RaftSettings(
         long minElectionNanos,
@@ -65,7 +64,7 @@ record RaftSettings(
         long closedLagNanos,
         long sessionWaitNanos,
         boolean commitWait,
-        Set<Bug> bugs) {
+        Rules rules) {
 
     static RaftSettings of(Settings settings) {
         Settings.Range election = settings.range("election-timeout");
@@ -97,7 +96,7 @@ record RaftSettings(
                 settings.has("closed-lag") ? settings.duration("closed-lag") : 0,
                 settings.duration("session-wait"),
                 settings.flag("commit-wait"),
-                Spelling.constants(Bug.class, settings.names("bugs")));
+                new Rules(Spelling.constants(Bug.class, settings.names("bugs"))));
     }
 
     /** A setting that older set-ups lack; then it is 0. */

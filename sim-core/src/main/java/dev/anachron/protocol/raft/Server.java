@@ -61,10 +61,10 @@ final class Server {
     /** Changes that are saved late: {@link Bug#ACKNOWLEDGE_BEFORE_SAVING}. */
     private final List<Durable> unsaved = new ArrayList<>();
 
-    Server(NodeContext context) {
+    Server(NodeContext context, RaftSettings settings) {
         this.context = context;
-        this.settings = RaftSettings.of(context.settings());
-        this.rules = new Rules(settings.bugs());
+        this.settings = settings;
+        this.rules = settings.rules();
         this.firstMembers = settings.firstMembers(context.nodes());
         this.past = new Past(settings.closedLagNanos());
         this.configuration = new Configuration(firstMembers);
