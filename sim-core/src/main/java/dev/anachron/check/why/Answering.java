@@ -95,8 +95,12 @@ public sealed interface Answering extends Claim {
 
         @Override
         public String text(Words words) {
+            String began = SimTime.moment(read.invokedNanos());
+            String earlier = began.equals(SimTime.moment(atNanos))
+                    ? ""
+                    : ", in a read that had begun at " + began;
             return read.client() + " asked " + (server == null ? "" : server + " ") + "for "
-                    + read.command().key() + ".";
+                    + read.command().key() + earlier + ".";
         }
     }
 

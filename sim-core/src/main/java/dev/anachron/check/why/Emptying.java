@@ -1,5 +1,6 @@
 package dev.anachron.check.why;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
 
@@ -51,7 +52,7 @@ public sealed interface Emptying extends Claim {
                             : deleted + " had deleted it.")
                     + (count == 1
                             ? ""
-                            : " " + Words.number(count) + " reads found nothing until "
+                            : " " + Digits.grouped(count) + " reads found nothing until "
                                     + SimTime.moment(untilNanos) + ".");
         }
     }

@@ -1,5 +1,6 @@
 package dev.anachron.check.why;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -55,7 +56,7 @@ public sealed interface Waiting extends Claim {
 
         @Override
         public String text(Words words) {
-            String all = Words.number(count);
+            String all = Digits.grouped(count);
             String until = " until " + SimTime.moment(untilNanos);
             return switch (fate) {
                 case LOST ->
@@ -133,8 +134,8 @@ public sealed interface Waiting extends Claim {
 
         @Override
         public String text(Words words) {
-            return Words.number(count) + " " + messages() + " were sent to " + node + " until "
-                    + SimTime.moment(untilNanos) + ", and " + Words.number(before)
+            return Digits.grouped(count) + " " + messages() + " were sent to " + node + " until "
+                    + SimTime.moment(untilNanos) + ", and " + Digits.grouped(before)
                     + " in the same time before " + SimTime.moment(beforeNanos) + ".";
         }
     }
@@ -185,7 +186,7 @@ public sealed interface Waiting extends Claim {
         public String text(Words words) {
             Fact.Role role = (Fact.Role) last.fact();
             if (role.role().equals(Roles.PROPOSER)) {
-                return node + " began " + Words.number(count) + " " + role.era()
+                return node + " began " + Digits.grouped(count) + " " + role.era()
                         + (count == 1 ? "" : "s") + " until " + SimTime.moment(untilNanos)
                         + ", at last " + Roles.reign(role) + ".";
             }
@@ -238,7 +239,7 @@ public sealed interface Waiting extends Claim {
 
         @Override
         public String text(Words words) {
-            return Words.number(count) + (count == 1 ? " message" : " messages") + " of " + node
+            return Digits.grouped(count) + (count == 1 ? " message" : " messages") + " of " + node
                     + " to " + Words.list(to) + (count == 1 ? " was" : " were") + " lost until "
                     + SimTime.moment(untilNanos) + " (" + why + ").";
         }
@@ -500,7 +501,7 @@ public sealed interface Waiting extends Claim {
             implements Waiting {
         @Override
         public String text(Words words) {
-            return (waiting == 1 ? "A message" : Words.number(waiting) + " messages")
+            return (waiting == 1 ? "A message" : Digits.grouped(waiting) + " messages")
                     + " waited at " + node + (waiting == 1 ? " for " : ", one of them for ")
                     + SimTime.length(longestNanos) + "."
                     + (outdated == 0
@@ -509,10 +510,10 @@ public sealed interface Waiting extends Claim {
                                     ? " The only request that it took up until "
                                             + SimTime.moment(untilNanos)
                                             + " was outdated: its client had asked again by then."
-                                    : " Of the " + Words.number(taken)
+                                    : " Of the " + Digits.grouped(taken)
                                             + " requests that it took up until "
                                             + SimTime.moment(untilNanos) + ", "
-                                            + Words.number(outdated)
+                                            + Digits.grouped(outdated)
                                             + (outdated == 1
                                                     ? " was outdated: its client"
                                                     : " were outdated: their clients")

@@ -1,10 +1,10 @@
 package dev.anachron.check.why;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** The notation of one story. Each notation is explained where it first occurs. */
@@ -51,7 +51,7 @@ public final class Words {
 
     /** {@code once}, {@code twice}, {@code 3 times}. */
     static String times(long count) {
-        return count == 1 ? "once" : count == 2 ? "twice" : number(count) + " times";
+        return count == 1 ? "once" : count == 2 ? "twice" : Digits.grouped(count) + " times";
     }
 
     /** {@code n1, n2 and n3}. */
@@ -62,11 +62,6 @@ public final class Words {
     /** The sentence without the middle of long lists of numbered parties: {@code s1 … s60}. */
     static String brief(String sentence) {
         return MANY.matcher(sentence).replaceAll("$1 … $2");
-    }
-
-    /** {@code 4,000}. */
-    static String number(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
     }
 
     static String ordinal(long number) {
