@@ -8,6 +8,7 @@ import dev.anachron.histories.JepsenFolder;
 import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;
 import dev.anachron.histories.ReadTransactions;
+import dev.anachron.histories.Rereadable;
 import dev.anachron.histories.TransactionFile;
 import dev.anachron.histories.Workload;
 import dev.anachron.load.Nearest;
@@ -114,11 +115,12 @@ final class CheckCommand implements Callable<Integer> {
         Terminal terminal = Terminal.of(spec.commandLine());
         Path file = file();
         HistoryFile.As as = as();
-        ReadTransactions transactions = transactions(file, as);
+        Rereadable content = new Rereadable(file);
+        ReadTransactions transactions = transactions(file, content, as);
         if (transactions != null) {
             return judged(transactions, terminal);
         }
-        ReadHistory read = HistoryFile.read(file, as);
+        ReadHistory read = HistoryFile.read(content, as);
         levels.forEach(this::ofSingleOperations);
         FileWords words = new FileWords(read);
         List<Finding> findings = HistoryJudgement.of(read, levels, budget).stream()
@@ -166,7 +168,8 @@ final class CheckCommand implements Callable<Integer> {
      * The history as transactions; null if it has none, or if only promises about single operations
      * are requested.
      */
-    private @Nullable ReadTransactions transactions(Path file, HistoryFile.As as)
+    private @Nullable ReadTransactions transactions(
+            Path file, Rereadable content, HistoryFile.As as)
             throws IllFormedHistoryException, DamagedResultException {
         boolean single =
                 !levels.isEmpty() && levels.stream().noneMatch(HistoryJudgement.levels()::contains);
@@ -180,7 +183,7 @@ final class CheckCommand implements Callable<Integer> {
         }
         return workload == null && as.type() != ObjectType.AUTO
                 ? null
-                : TransactionFile.read(file, as, workload, single);
+                : TransactionFile.read(content, as, workload, single);
     }
 
     private int judged(ReadTransactions read, Terminal terminal) {

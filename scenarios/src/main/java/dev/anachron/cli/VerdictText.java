@@ -1,5 +1,6 @@
 package dev.anachron.cli;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -21,7 +22,6 @@ import dev.anachron.run.Judgement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -197,7 +197,7 @@ final class VerdictText {
     }
 
     private static boolean notJudged(Verdict verdict) {
-        return verdict.equals(ReadsOfRegisters.NOT_JUDGED);
+        return verdict.reason().equals(ReadsOfRegisters.NOT_JUDGED.reason());
     }
 
     private static String reason(Finding finding) {
@@ -215,10 +215,10 @@ final class VerdictText {
         boolean oneObject = // each item and each id is an object of its own here
                 type == ObjectType.UNORDERED_QUEUE || type == ObjectType.UNIQUE_IDS;
         return counted(history.operations().size(), "operation") + " of "
-                + number(clients) + (clients == 1 ? " process" : " processes")
+                + Digits.grouped(clients) + (clients == 1 ? " process" : " processes")
                 + (oneObject ? "" : " on " + counted(history.keys().size(), "object")) + "; "
-                + number(history.count(Outcome.INFO)) + " of unknown outcome, "
-                + number(history.count(Outcome.FAIL)) + " failed";
+                + Digits.grouped(history.count(Outcome.INFO)) + " of unknown outcome, "
+                + Digits.grouped(history.count(Outcome.FAIL)) + " failed";
     }
 
     /** Counts the transactions of the file: those that were added have no line. */
@@ -229,24 +229,20 @@ final class VerdictText {
         long processes =
                 IntStream.of(told).map(transactions::session).distinct().count();
         int keys = transactions.keys().size() - 1;
-        return counted(told.length, "transaction") + " of " + number(processes)
+        return counted(told.length, "transaction") + " of " + Digits.grouped(processes)
                 + (processes == 1 ? " process" : " processes") + " on "
                 + counted(keys, "object") + "; " + count(transactions, told, Outcome.INFO)
                 + " of unknown outcome, " + count(transactions, told, Outcome.FAIL) + " failed";
     }
 
     private static String count(Transactions transactions, int[] among, Outcome outcome) {
-        return number(IntStream.of(among)
+        return Digits.grouped(IntStream.of(among)
                 .filter(one -> transactions.outcome(one) == outcome)
                 .count());
     }
 
     private static String counted(long count, String what) {
-        return number(count) + " " + what + (count == 1 ? "" : "s");
-    }
-
-    private static String number(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
+        return Digits.grouped(count) + " " + what + (count == 1 ? "" : "s");
     }
 
     private String word(Verdict verdict) {

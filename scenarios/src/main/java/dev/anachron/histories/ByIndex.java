@@ -5,7 +5,6 @@ import dev.anachron.text.MalformedException;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,9 +50,10 @@ final class ByIndex implements Events {
     }
 
     /** Reads a file a second time, since only now its order is known to be another one. */
-    static void readInto(Events events, Path path, Recognition.Layout layout, Findings findings) {
+    static void readInto(
+            Events events, Rereadable file, Recognition.Layout layout, Findings findings) {
         Sorting sorting = new Sorting();
-        try (InputStream in = Unpacked.of(path)) {
+        try (InputStream in = Unpacked.of(file)) {
             HistoryFile.readInto(sorting, layout, new Characters(in), findings);
             sorting.passTo(events);
         } catch (IOException e) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a file as a history. It recognises the format, and reports errors with their places. */
 public final class HistoryFile {
-    private final Path path;
+    private final Rereadable file;
     private Findings findings;
     private final As as;
 
@@ -39,10 +39,10 @@ public final class HistoryFile {
         public static final As IT_SAYS = new As(Format.AUTO, ObjectType.AUTO, null);
     }
 
-    private HistoryFile(Path path, As as) {
-        this.path = path;
+    private HistoryFile(Rereadable file, As as) {
+        this.file = file;
         this.as = as;
-        this.findings = new Findings(path.toString());
+        this.findings = new Findings(file.name());
     }
 
     /**
@@ -51,11 +51,16 @@ public final class HistoryFile {
      * @throws IllFormedHistoryException if it cannot be checked
      */
     public static ReadHistory read(Path path, As as) throws IllFormedHistoryException {
-        return new HistoryFile(path, as).read();
+        return read(new Rereadable(path), as);
+    }
+
+    /** The same, for a file that another reader may have tried before. */
+    public static ReadHistory read(Rereadable file, As as) throws IllFormedHistoryException {
+        return new HistoryFile(file, as).read();
     }
 
     private ReadHistory read() throws IllFormedHistoryException {
-        try (InputStream in = Unpacked.of(path)) {
+        try (InputStream in = Unpacked.of(file)) {
             return read(Recognition.of(Unpacked.beginning(in), as.format()), in);
         } catch (MalformedException e) {
             findings.add(e);
@@ -97,9 +102,9 @@ public final class HistoryFile {
         Pairing pairing = new Pairing(findings);
         readInto(pairing, recognised.layout(), characters, findings);
         if (pairing.otherOrder()) {
-            findings = new Findings(path.toString());
+            findings = new Findings(file.name());
             pairing = new Pairing(findings);
-            ByIndex.readInto(pairing, path, recognised.layout(), findings);
+            ByIndex.readInto(pairing, file, recognised.layout(), findings);
         }
         findings.throwIfAny();
         List<Recorded> recorded = pairing.operations();
@@ -180,7 +185,7 @@ public final class HistoryFile {
         allLines.addAll(lines);
         History history = read.with(all);
         return new ReadHistory(
-                path.toString(),
+                file.name(),
                 format,
                 type,
                 versioned,

@@ -23,26 +23,33 @@ public final class TransactionFile {
     public static @Nullable ReadTransactions read(
             Path path, HistoryFile.As as, @Nullable Workload asked, boolean single)
             throws IllFormedHistoryException {
-        Findings findings = new Findings(path.toString());
+        return read(new Rereadable(path), as, asked, single);
+    }
+
+    /** The same, for a file that another reader may try next. */
+    public static @Nullable ReadTransactions read(
+            Rereadable file, HistoryFile.As as, @Nullable Workload asked, boolean single)
+            throws IllFormedHistoryException {
+        Findings findings = new Findings(file.name());
         TransactionEvents events = new TransactionEvents(asked, HistoryFile.initial(as), findings);
         ByIndex inFile = new ByIndex(events);
         Recognition recognised;
-        try (InputStream in = Unpacked.of(path)) {
+        try (InputStream in = Unpacked.of(file)) {
             recognised = Recognition.of(Unpacked.beginning(in), as.format());
             if (recognised.layout() == Recognition.Layout.OPERATIONS) {
                 return null;
             }
             if (recognised.layout() == Recognition.Layout.PLUME) {
-                return ofPlume(path, as, new Characters(in), findings);
+                return ofPlume(file, as, new Characters(in), findings);
             }
             HistoryFile.readInto(inFile, recognised.layout(), new Characters(in), findings);
         } catch (IOException | MalformedException e) {
             return null;
         }
         if (events.workload() != null && inFile.otherOrder()) {
-            findings = new Findings(path.toString());
+            findings = new Findings(file.name());
             events = new TransactionEvents(asked, HistoryFile.initial(as), findings);
-            ByIndex.readInto(events, path, recognised.layout(), findings);
+            ByIndex.readInto(events, file, recognised.layout(), findings);
             findings.throwIfAny();
         }
         if (events.workload() == null) {
@@ -67,11 +74,11 @@ public final class TransactionFile {
         }
         findings.throwIfAny();
         return new ReadTransactions(
-                path.toString(), recognised.format(), workload, transactions, events.backNanos());
+                file.name(), recognised.format(), workload, transactions, events.backNanos());
     }
 
     private static ReadTransactions ofPlume(
-            Path path, HistoryFile.As as, Characters in, Findings findings)
+            Rereadable file, HistoryFile.As as, Characters in, Findings findings)
             throws IOException, IllFormedHistoryException {
         Transactions transactions = null;
         try {
@@ -84,7 +91,7 @@ public final class TransactionFile {
         }
         findings.throwIfAny();
         return new ReadTransactions(
-                path.toString(),
+                file.name(),
                 Format.PLUME,
                 Workload.REGISTERS,
                 Objects.requireNonNull(transactions));

@@ -6,8 +6,6 @@ import dev.anachron.text.MalformedException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 
@@ -27,8 +25,8 @@ final class Unpacked {
 
     private Unpacked() {}
 
-    static InputStream of(Path path) throws IOException, MalformedException {
-        InputStream in = new BufferedInputStream(Files.newInputStream(path), HEAD);
+    static InputStream of(Rereadable file) throws IOException, MalformedException {
+        InputStream in = new BufferedInputStream(file.open(), HEAD);
         byte[] head = head(in);
         int first = head.length < 2 ? 0 : (head[0] & 0xff) << 8 | (head[1] & 0xff);
         if (OTHERS.containsKey(first)) {

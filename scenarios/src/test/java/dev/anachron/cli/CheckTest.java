@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code check} says of histories that are only made for it; the transcripts have the usual ones. */
@@ -27,6 +30,24 @@ class CheckTest {
         words[1] = file.toString();
         System.arraycopy(more, 0, words, 2, more.length);
         return Ran.of(words);
+    }
+
+    /** It is read as transactions first, and a second reader would wait for ever. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aPipeIsJudgedLikeAFile() throws Exception {
+        Ran ofFile = check(STALE);
+        Path history = folder.resolve("history");
+        Files.move(history, folder.resolve("saved"));
+        assertThat(new ProcessBuilder("mkfifo", history.toString()).start().waitFor())
+                .isZero();
+        new ProcessBuilder("cp", "saved", "history").directory(folder.toFile()).start();
+
+        Ran ofPipe = Ran.of("check", history.toString());
+
+        assertThat(ofPipe.code()).isEqualTo(Exit.NOT_MET);
+        assertThat(ofPipe.out()).isEqualTo(ofFile.out());
     }
 
     @Test

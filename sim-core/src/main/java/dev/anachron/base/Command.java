@@ -105,6 +105,17 @@ public sealed interface Command extends Described
         public boolean readsOnly() {
             return true;
         }
+
+        /** Written out, since Java starts a record's own methods slowly. */
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Read read && key.equals(read.key);
+        }
+
+        @Override
+        public int hashCode() {
+            return key.hashCode();
+        }
     }
 
     /**
@@ -173,6 +184,20 @@ public sealed interface Command extends Described
         @Override
         public boolean answers() {
             return false;
+        }
+
+        /** Written out, since Java starts a record's own methods slowly. */
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Write write
+                    && key.equals(write.key)
+                    && value.equals(write.value)
+                    && token == write.token;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (31 * key.hashCode() + value.hashCode()) + Long.hashCode(token);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,20 @@ final class Effects {
         /** Whether the new state does not depend on the old one. */
         boolean blind() {
             return command instanceof Command.Write || command instanceof Command.Delete;
+        }
+
+        /** Written out, since Java starts a record's own methods slowly. */
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Effect effect
+                    && command.equals(effect.command)
+                    && Objects.equals(result, effect.result)
+                    && observes == effect.observes;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * command.hashCode() + Objects.hashCode(result);
         }
     }
 

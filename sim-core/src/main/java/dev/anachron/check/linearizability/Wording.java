@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -290,11 +291,10 @@ record Wording(String sentence, List<Operation> operations) {
     }
 
     private static List<Operation> inOrder(Stream<Operation> operations) {
-        return operations
-                .distinct()
-                .sorted(Comparator.comparingLong(Operation::invokedNanos)
-                        .thenComparingInt(Operation::id))
-                .toList();
+        Set<Operation> each = new TreeSet<>(
+                Comparator.comparingLong(Operation::invokedNanos).thenComparingInt(Operation::id));
+        operations.forEach(each::add);
+        return List.copyOf(each);
     }
 
     private static String asked(Operation read) {

@@ -10,12 +10,12 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.VersionOrder;
 import dev.anachron.history.Operation;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds reads that return an older version than their client already knew of the same object. One
@@ -24,7 +24,18 @@ import java.util.function.Predicate;
  */
 final class ReadsGoBack {
     /** A client's view of one object. */
-    private record View(String client, String key) {}
+    private record View(String client, String key) {
+        /** Written out, since Java starts a record's own methods slowly. */
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof View view && client.equals(view.client) && key.equals(view.key);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * client.hashCode() + key.hashCode();
+        }
+    }
 
     /**
      * A version that a client knows, and the operation from which it knows it. A read of nothing
