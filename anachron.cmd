@@ -85,16 +85,28 @@ if errorlevel 1 goto ready
 if exist "%NOTE%" del "%NOTE%"
 set LATER="-Danachron.note=%NOTE%"
 :ready
+rem The compiler's options for short and for long commands; the script "anachron" says why.
+set "TUNE="
+for %%C in (run shrink odds) do if "%~1"=="%%C" set "TUNE=-XX:TieredStopAtLevel=1"
+for %%C in (sweep explore test site) do if "%~1"=="%%C" set "TUNE=-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000"
+if defined TUNE call :wasm %*
 rem JDK 19 and newer keep an archive of loaded classes by themselves.
 set "ARCHIVE="
 if %BEST% geq 19 set ARCHIVE=-XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=%WORK%\classes-%BEST%.jsa"
 for /f "tokens=2 delims=:." %%C in ('chcp') do set "CODE_PAGE=%%C"
 chcp 65001 >nul
-"%JAVA_DIR%\bin\java.exe" -Xshare:auto %ARCHIVE% -XX:-PrintWarnings -Xlog:disable -XX:+UseSerialGC -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 %LATER% %ANACHRON_JAVA_OPTS% -jar "%JAR%" %*
+"%JAVA_DIR%\bin\java.exe" -Xshare:auto %ARCHIVE% -XX:-PrintWarnings -Xlog:disable -XX:+UseSerialGC %TUNE% -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 %LATER% %ANACHRON_JAVA_OPTS% -jar "%JAR%" %*
 set "RESULT=%ERRORLEVEL%"
 if defined LATER if exist "%NOTE%" call :engine %*
 chcp %CODE_PAGE% >nul
 exit /b %RESULT%
+
+rem The interpreter of WebAssembly runs for long.
+:wasm
+if "%~1"=="" exit /b 0
+if /i "%~x1"==".wasm" set "TUNE="
+shift
+goto wasm
 
 rem Builds the engine, then writes the page again. Its path is in the note.
 :engine

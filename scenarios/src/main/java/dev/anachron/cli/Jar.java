@@ -1,6 +1,9 @@
 package dev.anachron.cli;
 
+import dev.anachron.base.Few;
+
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,9 +61,16 @@ public final class Jar {
     static List<String> options(String command) {
         return switch (command) {
             case "run", "shrink", "odds" -> SHORT;
-            case "sweep", "explore", "test", "site" -> MANY;
+            case "sweep", "explore", "test", "site" -> many();
             default -> List.of();
         };
+    }
+
+    /** Only Java for Linux has the option for large pages. */
+    private static List<String> many() {
+        return Files.isDirectory(Path.of("/sys/kernel/mm/transparent_hugepage"))
+                ? Few.with(MANY, "-XX:+UseTransparentHugePages")
+                : MANY;
     }
 
     /**

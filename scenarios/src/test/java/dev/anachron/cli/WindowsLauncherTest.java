@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What cmd makes of {@code anachron.cmd}, as far as its rules can be checked without Windows. cmd replaces
@@ -52,6 +53,16 @@ class WindowsLauncherTest {
         assertThat(builds(Files.readString(LAUNCHER)))
                 .hasSize(2)
                 .containsExactlyInAnyOrderElementsOf(builds(other));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "shrink", "odds", "sweep", "explore", "test", "site"})
+    void theCompilerHasTheOptionsOfTheJar(String command) throws IOException {
+        Matcher tune = Pattern.compile("in \\([a-z ]*\\b" + command + "\\b.*\"TUNE=(.*)\"")
+                .matcher(Files.readString(LAUNCHER));
+
+        assertThat(tune.find()).isTrue();
+        assertThat(Jar.options(command)).containsSequence(tune.group(1).split(" ", -1));
     }
 
     private static List<String> builds(String launcher) {
