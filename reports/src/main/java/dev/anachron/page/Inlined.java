@@ -105,18 +105,23 @@ public record Inlined(String style, String script, String engine, String policy)
     }
 
     private static Inlined of(String engine, String more) {
-        String style = resource("report.css");
-        String script = SCRIPTS.stream()
+        return new Inlined(
+                Read.STYLE,
+                Read.SCRIPT,
+                engine,
+                Read.POLICY + more + "; img-src data:; base-uri 'none'; form-action 'none'");
+    }
+
+    /** What all pages have in common, read when the first one needs it. */
+    private static final class Read {
+        static final String STYLE = resource("report.css");
+        static final String SCRIPT = SCRIPTS.stream()
                 .map(name -> own(name) ? brief(resource(name)) : resource(name))
                 .collect(Collectors.joining("\n"));
-        return new Inlined(
-                style,
-                script,
-                engine,
-                "default-src 'none'; style-src '" + hash(style) + "'; script-src '" + hash(script)
-                        + "'"
-                        + more
-                        + "; img-src data:; base-uri 'none'; form-action 'none'");
+        static final String POLICY = "default-src 'none'; style-src '" + hash(STYLE)
+                + "'; script-src '" + hash(SCRIPT) + "'";
+
+        private Read() {}
     }
 
     private static boolean own(String name) {

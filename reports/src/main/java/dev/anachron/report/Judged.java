@@ -25,7 +25,6 @@ import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.TraceEvent.Noted;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -422,7 +421,7 @@ public record Judged(
 
     /** Whether the nodes note roles, so that one of them may lead. */
     public boolean hasRoles() {
-        return run.trace().of(Noted.class).anyMatch(noted -> noted.fact() instanceof Fact.Role);
+        return run.trace().events().noted(Fact.Role.class).iterator().hasNext();
     }
 
     /** The verdict of a checker in the catalogue. */

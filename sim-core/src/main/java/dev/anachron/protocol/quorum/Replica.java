@@ -152,8 +152,8 @@ final class Replica {
      * is used. From then on this replica accepts older versions again.
      */
     private void purgeIfExpired(String key, Outbox out) {
-        Cell cell = cells.get(key);
-        if (rules.tombstonesLastNanos() > 0 && cell != null && cell.isTombstone()) {
+        Cell cell = rules.tombstonesLastNanos() > 0 ? cells.get(key) : null;
+        if (cell != null && cell.isTombstone()) {
             long sinceNanos = cell.version().position() * Rules.TICK_NANOS;
             if (context.clock().wallNanos() - sinceNanos > rules.tombstonesLastNanos()) {
                 purge(key, cell, out);
