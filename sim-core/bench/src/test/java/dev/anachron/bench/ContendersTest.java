@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.engine.LeastPingPong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,12 @@ class ContendersTest {
     void everyPingPongDeliversAsMuch(Contender contender) {
         long seconds = PingPong.DURATION_NANOS / SimTime.SECOND;
         assertThat(PingPong.run(contender, 1)).isBetween(19_800 * seconds, 20_200 * seconds);
+    }
+
+    @Test
+    void theLeastPingPongDeliversAsMuchAsPlainJava() {
+        assertThat(new LeastPingPong(PingPong.DURATION_NANOS, 1).run())
+                .isEqualTo(PingPong.run(Contender.PLAIN, 1));
     }
 
     @ParameterizedTest

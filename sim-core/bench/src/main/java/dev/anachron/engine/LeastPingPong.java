@@ -1,0 +1,64 @@
+package dev.anachron.engine;
+
+import dev.anachron.base.Described;
+import dev.anachron.base.Description;
+import dev.anachron.base.Digest;
+import dev.anachron.base.Fingerprint;
+import dev.anachron.base.RandomStream;
+import dev.anachron.run.bench.BallGame;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ping-pong with only the work that a run with a hash needs: our queue, a drawn delay, and the digest of each sending
+ * and each delivery. It has no processes, outboxes or links, so no fault could strike it.
+ */
+public final class LeastPingPong {
+    private record Ball(int to, long hop) implements Described {
+        @Override
+        public void describe(Description description) {
+            description.word("Ball").value(hop);
+        }
+    }
+
+    private final EventLoop loop;
+    private final RandomStream random;
+    private final Digest digest = new Digest();
+    private final Fingerprint fingerprint = new Fingerprint();
+
+    private long sent;
+
+    private final Event arrival = new Event() {
+        @Override
+        void happen(@Nullable Object what, long number) {
+            Ball ball = (Ball) Objects.requireNonNull(what);
+            digest.mix(loop.nowNanos(), number, ball.to());
+            send(ball.to(), ball.hop() + 1);
+        }
+
+        @Override
+        String text(@Nullable Object what, long number) {
+            return "ball " + number;
+        }
+    };
+
+    public LeastPingPong(long durationNanos, long seed) {
+        loop = new EventLoop(durationNanos);
+        random = RandomStream.root(seed);
+    }
+
+    /** Runs from start to end; returns how many messages were delivered. */
+    public long run() {
+        for (int i = 0; i < BallGame.BALLS; i++) {
+            send(i % BallGame.NODES, i);
+        }
+        loop.run();
+        return loop.events();
+    }
+
+    private void send(int from, long hop) {
+        Ball ball = new Ball(BallGame.next(from, hop), hop);
+        digest.mix(loop.nowNanos(), from, fingerprint.take(ball));
+        loop.at(loop.nowNanos() + BallGame.LATENCY.sampleNanos(random), arrival, ball, sent++);
+    }
+}
