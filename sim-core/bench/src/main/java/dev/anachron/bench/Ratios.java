@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.EnumMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -163,16 +161,10 @@ public final class Ratios {
                 peers.raft(seeds.clients(), seeds.durationNanos(), seed).nanosPerCommit());
     }
 
-    private void digest() throws RunnerException {
-        Map<DigestBenchmark.Load, double[]> rates = new EnumMap<>(DigestBenchmark.Load.class);
-        for (RunResult result : new Runner(program(DigestBenchmark.class).build()).run()) {
-            DigestBenchmark.Load load =
-                    DigestBenchmark.Load.valueOf(result.getParams().getParam("load"));
-            boolean on = Boolean.parseBoolean(result.getParams().getParam("digest"));
-            rates.computeIfAbsent(load, fresh -> new double[2])[on ? 1 : 0] =
-                    result.getPrimaryResult().getScore() / cpu(result);
+    private void digest() throws IOException {
+        for (DigestCost load : DigestCost.values()) {
+            table.digest(load.text, load.share());
         }
-        rates.forEach((load, offOn) -> table.digest(load.text, offOn[0] / offOn[1] - 1));
     }
 
     private ChainedOptionsBuilder program(Class<?> benchmark) {
