@@ -1,13 +1,12 @@
 package dev.anachron.cli;
 
-import dev.anachron.base.Few;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The main class of {@code java -jar anachron.jar}. With Java's default options a run takes twice
@@ -69,7 +68,8 @@ public final class Jar {
     /** Only Java for Linux has the option for large pages. */
     private static List<String> many() {
         return Files.isDirectory(Path.of("/sys/kernel/mm/transparent_hugepage"))
-                ? Few.with(MANY, "-XX:+UseTransparentHugePages")
+                ? Stream.concat(MANY.stream(), Stream.of("-XX:+UseTransparentHugePages"))
+                        .toList()
                 : MANY;
     }
 

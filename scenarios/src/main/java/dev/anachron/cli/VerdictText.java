@@ -1,5 +1,7 @@
 package dev.anachron.cli;
 
+import static dev.anachron.check.register.ReadsOfRegisters.notJudged;
+
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
@@ -159,7 +161,7 @@ final class VerdictText {
                     "untested: kept, but no other answer that was possible would have broken it: no read came");
             line("after a write, for example. --json says of each model what was missing.");
         }
-        if (verdicts.stream().anyMatch(VerdictText::notJudged)) {
+        if (verdicts.stream().anyMatch(ReadsOfRegisters::notJudged)) {
             line("");
             line("not judged: a promise about registers, which are only read, written and deleted;"
                     + " here is none.");
@@ -194,10 +196,6 @@ final class VerdictText {
 
     private static boolean untested(Verdict verdict) {
         return verdict.status() == Status.VALID && !verdict.tested() && !notJudged(verdict);
-    }
-
-    private static boolean notJudged(Verdict verdict) {
-        return verdict.reason().equals(ReadsOfRegisters.NOT_JUDGED.reason());
     }
 
     private static String reason(Finding finding) {

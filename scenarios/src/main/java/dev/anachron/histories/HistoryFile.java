@@ -54,7 +54,7 @@ public final class HistoryFile {
         return read(new Rereadable(path), as);
     }
 
-    /** The same, for a file that another reader may have tried before. */
+    /** Reads a history from a file or pipe that may have been read before. */
     public static ReadHistory read(Rereadable file, As as) throws IllFormedHistoryException {
         return new HistoryFile(file, as).read();
     }

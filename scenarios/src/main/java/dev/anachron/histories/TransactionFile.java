@@ -26,7 +26,7 @@ public final class TransactionFile {
         return read(new Rereadable(path), as, asked, single);
     }
 
-    /** The same, for a file that another reader may try next. */
+    /** Reads transactions from a file or pipe that can be read again afterwards. */
     public static @Nullable ReadTransactions read(
             Rereadable file, HistoryFile.As as, @Nullable Workload asked, boolean single)
             throws IllFormedHistoryException {

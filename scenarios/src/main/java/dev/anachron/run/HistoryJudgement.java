@@ -107,10 +107,9 @@ public final class HistoryJudgement {
                 .filter(finding -> asked.isEmpty()
                         ? finding.checker().equals(usual)
                         : asked.contains(finding.checker()))
-                .map(finding ->
-                        finding.verdict().reason().equals(ReadsOfRegisters.NOT_JUDGED.reason())
-                                ? Status.UNKNOWN
-                                : finding.verdict().status())
+                .map(finding -> ReadsOfRegisters.notJudged(finding.verdict())
+                        ? Status.UNKNOWN
+                        : finding.verdict().status())
                 .max(Status::compareTo)
                 .orElse(Status.UNKNOWN);
     }

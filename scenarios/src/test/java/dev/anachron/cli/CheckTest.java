@@ -32,7 +32,7 @@ class CheckTest {
         return Ran.of(words);
     }
 
-    /** It is read as transactions first, and a second reader would wait for ever. */
+    /** A history is read twice, but a pipe has its content only once. Windows has no {@code mkfifo}. */
     @Test
     @DisabledOnOs(OS.WINDOWS)
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

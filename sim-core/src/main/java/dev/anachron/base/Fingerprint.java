@@ -133,7 +133,7 @@ public final class Fingerprint implements Description {
         return this;
     }
 
-    /** As the default. But logs have few kinds of content, and here Java can see which one it is. */
+    /** Gives the same hash as the default, with a separate call that Java can inline: logs have few kinds of content. */
     @Override
     public Description entry(Version version, Described content) {
         value(version);

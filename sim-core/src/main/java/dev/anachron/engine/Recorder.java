@@ -114,8 +114,8 @@ final class Recorder {
     }
 
     /**
-     * Adds an event whose content has just described itself. Callers ask for that, because each of them meets
-     * few classes, and Java can then inline their descriptions.
+     * Adds an event whose content is already in the fingerprint. Each caller has its own call of
+     * {@code describe}, because Java inlines only calls with few receiving classes.
      */
     private void digestDescribed(long atNanos, int kind, int party, int other) {
         digest.mix(atNanos, kindAndParties(kind, party, other), fingerprint.hash());
@@ -228,7 +228,7 @@ final class Recorder {
         }
     }
 
-    /** Every node notes these three for every entry; Java inlines a description only if it knows the class. */
+    /** Append, commit and apply are the most frequent facts; with a call for each class, Java can inline them. */
     private static void describe(Fact fact, Description to) {
         if (fact instanceof Fact.Append append) {
             append.describe(to);

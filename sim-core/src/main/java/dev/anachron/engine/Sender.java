@@ -1,11 +1,11 @@
 package dev.anachron.engine;
 
-import dev.anachron.base.Few;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Betrayal;
 import dev.anachron.spi.Message;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,7 +17,7 @@ final class Sender {
 
     private final Post post;
     private final Charges charges;
-    private List<Traitor> traitors = List.of();
+    private final List<Traitor> traitors = new ArrayList<>();
 
     Sender(Post post, Charges charges) {
         this.charges = charges;
@@ -25,11 +25,11 @@ final class Sender {
     }
 
     void betray(int by, Betrayal betrayal) {
-        traitors = Few.with(traitors, new Traitor(by, betrayal));
+        traitors.add(new Traitor(by, betrayal));
     }
 
     void betrayNoMore(int by) {
-        traitors = Few.without(traitors, traitor -> traitor.by() == by);
+        traitors.removeIf(traitor -> traitor.by() == by);
     }
 
     void send(NodeId to, Message message) {

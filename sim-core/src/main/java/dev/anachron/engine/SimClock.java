@@ -38,8 +38,7 @@ final class SimClock implements LocalClock {
         this.charges = charges;
         this.loop = loop;
         this.own = own;
-        ClockLine line = new ClockLine(0, own.offsetNanos(), own.driftPpb());
-        this.untouched = line.isTrue() ? ClockLine.TRUE : line; // one for all right clocks
+        this.untouched = new ClockLine(0, own.offsetNanos(), own.driftPpb());
         this.monotonic = untouched;
         this.wall = untouched;
     }

@@ -451,7 +451,7 @@ final class SimProcess {
         boolean writes = effects.saveCount > 0;
         if (!writes && workTime.isInstant() && freezesWithin.isEmpty()) {
             starting = false;
-            apply(effects);
+            apply(effects); // no job is needed for work that takes no time
             return;
         }
         job.begin();

@@ -1,11 +1,11 @@
 package dev.anachron.engine;
 
-import dev.anachron.base.Few;
 import dev.anachron.base.Latency;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.scenario.Setup.Work;
 import dev.anachron.spi.Message;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +26,8 @@ final class WorkTime {
     private final RandomStream handler;
     private final RandomStream disk;
     private final Charges charges;
-    private List<Slowness> slow = List.of();
-    private List<SlowWrites> slowWrites = List.of();
+    private final List<Slowness> slow = new ArrayList<>();
+    private final List<SlowWrites> slowWrites = new ArrayList<>();
 
     /**
      * The times of one process.
@@ -109,15 +109,15 @@ final class WorkTime {
     }
 
     void slow(int by, double times) {
-        slow = Few.with(slow, new Slowness(by, times));
+        slow.add(new Slowness(by, times));
     }
 
     void slowWrites(int by, Latency more, RandomStream random) {
-        slowWrites = Few.with(slowWrites, new SlowWrites(by, more, random));
+        slowWrites.add(new SlowWrites(by, more, random));
     }
 
     void slowNoMore(int by) {
-        slowWrites = Few.without(slowWrites, writes -> writes.by() == by);
-        slow = Few.without(slow, slowness -> slowness.by() == by);
+        slowWrites.removeIf(writes -> writes.by() == by);
+        slow.removeIf(slowness -> slowness.by() == by);
     }
 }

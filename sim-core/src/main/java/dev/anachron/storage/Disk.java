@@ -1,6 +1,5 @@
 package dev.anachron.storage;
 
-import dev.anachron.base.Few;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 
@@ -56,7 +55,7 @@ public final class Disk<T> {
     /** Whether the power has failed since the process last started. */
     private boolean isOff;
 
-    private List<Losing> losing = List.of();
+    private final List<Losing> losing = new ArrayList<>();
     /** The faults that let a power cut damage a write, the latest one last. */
     private final List<Integer> tornBy = new ArrayList<>();
 
@@ -240,7 +239,7 @@ public final class Disk<T> {
 
     /** From now on, each completed write may be lost at the next crash or power cut. */
     public void lose(int fault, double share, RandomStream random) {
-        losing = Few.with(losing, new Losing(fault, share, random));
+        losing.add(new Losing(fault, share, random));
     }
 
     /**
@@ -270,7 +269,7 @@ public final class Disk<T> {
 
     /** Ends this fault's effect on later writes. */
     public void mend(int fault) {
-        losing = Few.without(losing, one -> one.by() == fault);
+        losing.removeIf(one -> one.by() == fault);
         tornBy.removeIf(by -> by == fault);
     }
 }

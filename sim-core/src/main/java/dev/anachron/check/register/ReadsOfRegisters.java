@@ -86,4 +86,9 @@ public abstract class ReadsOfRegisters implements Checker {
                                                 operation.invokedNanos())))
                         .toList());
     }
+
+    /** Whether this is {@link #NOT_JUDGED}. Only the reason is compared, since a record's equals starts slowly. */
+    public static boolean notJudged(Verdict verdict) {
+        return verdict.reason().equals(NOT_JUDGED.reason());
+    }
 }

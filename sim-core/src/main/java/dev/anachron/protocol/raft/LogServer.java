@@ -29,7 +29,14 @@ public final class LogServer implements ReplicatedLog {
 
     /** A server of the group in this context. */
     public LogServer(NodeContext context, Reader reader) {
-        this.raft = new RaftNode(context, RaftSettings.of(settings(context.settings())));
+        this.raft = new RaftNode(new NodeContext(
+                context.self(),
+                context.nodes(),
+                context.regions(),
+                context.random(),
+                context.clock(),
+                settings(context.settings()),
+                context.saved()));
         this.server = raft.server();
         this.reader = reader;
     }

@@ -52,8 +52,8 @@ final class RaftNode implements Node {
     private final Membership membership;
     private final Transfer transfer;
 
-    RaftNode(NodeContext context, RaftSettings settings) {
-        this.server = new Server(context, settings);
+    RaftNode(NodeContext context) {
+        this.server = new Server(context);
         this.commands = new Commands(server);
         this.broadcasts = new Broadcasts(server);
         this.heartbeats = new Heartbeats(server, broadcasts);

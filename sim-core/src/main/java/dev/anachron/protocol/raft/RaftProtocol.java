@@ -10,9 +10,9 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Raft, with its settings in scenarios. */
 public final class RaftProtocol implements Protocol {
@@ -145,11 +145,6 @@ public final class RaftProtocol implements Protocol {
                     Arrays.stream(Bug.values()).map(Bug::text).toList(),
                     "Rules of the paper to break, for scenarios that show why they are needed."));
 
-    private record Typed(Settings given, RaftSettings settings) {}
-
-    /** The settings of the last server, which the next usually shares. Runs side by side may replace them at any time. */
-    private @Nullable Typed typed;
-
     @Override
     public String name() {
         return "raft";
@@ -210,11 +205,6 @@ public final class RaftProtocol implements Protocol {
 
     @Override
     public Node create(NodeContext context) {
-        Typed last = typed;
-        if (last == null || !last.given().equals(context.settings())) {
-            last = new Typed(context.settings(), RaftSettings.of(context.settings()));
-            typed = last;
-        }
-        return new RaftNode(context, last.settings());
+        return new RaftNode(context);
     }
 }

@@ -5,6 +5,7 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * The settings of {@link RaftProtocol}, typed.
@@ -35,7 +36,7 @@ import java.util.List;
  * @param sessionWaitNanos the time for which a server that is behind keeps a read
  * @param commitWait whether a leader executes a command only when the time of its entry is
  *     certainly past
- * @param rules the rules, of which the scenario may break some
+ * @param bugs the broken rules
  */
 record RaftSettings(
         long minElectionNanos,
@@ -64,7 +65,7 @@ record RaftSettings(
         long closedLagNanos,
         long sessionWaitNanos,
         boolean commitWait,
-        Rules rules) {
+        Set<Bug> bugs) {
 
     static RaftSettings of(Settings settings) {
         Settings.Range election = settings.range("election-timeout");
@@ -96,7 +97,7 @@ record RaftSettings(
                 settings.has("closed-lag") ? settings.duration("closed-lag") : 0,
                 settings.duration("session-wait"),
                 settings.flag("commit-wait"),
-                new Rules(Spelling.constants(Bug.class, settings.names("bugs"))));
+                Spelling.constants(Bug.class, settings.names("bugs")));
     }
 
     /** A setting that older set-ups lack; then it is 0. */

@@ -61,10 +61,10 @@ final class Server {
     /** Changes that are saved late: {@link Bug#ACKNOWLEDGE_BEFORE_SAVING}. */
     private final List<Durable> unsaved = new ArrayList<>();
 
-    Server(NodeContext context, RaftSettings settings) {
+    Server(NodeContext context) {
         this.context = context;
-        this.settings = settings;
-        this.rules = settings.rules();
+        this.settings = RaftSettings.of(context.settings());
+        this.rules = new Rules(settings.bugs());
         this.firstMembers = settings.firstMembers(context.nodes());
         this.past = new Past(settings.closedLagNanos());
         this.configuration = new Configuration(firstMembers);
