@@ -1,9 +1,14 @@
 package dev.anachron.check.txn;
 
+import dev.anachron.check.lattice.Level;
+import dev.anachron.check.lattice.LevelMap;
+
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The first anomaly of each kind: one is enough to break a level. */
 final class Anomalies {
@@ -16,6 +21,20 @@ final class Anomalies {
 
     void add(Phenomenon what, String text, Integer... transactions) {
         found.putIfAbsent(what, new Anomaly(what, List.of(transactions), text));
+    }
+
+    /** Whether an anomaly breaks one of these levels, or a level that one of them implies. */
+    boolean breakAny(LevelMap map) {
+        for (Level level : map.levels()) {
+            Set<String> implied = Isolation.MAP.implied(level.name());
+            for (Phenomenon what : found.keySet()) {
+                if (what.breaks().contains(level.name())
+                        || !Collections.disjoint(what.breaks(), implied)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** The anomalies, in the order of {@link Phenomenon}. */

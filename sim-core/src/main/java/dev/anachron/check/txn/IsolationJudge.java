@@ -167,7 +167,7 @@ public final class IsolationJudge {
      * @return the strongest level that holds; null if none was found
      */
     private @Nullable String settle(OrderSearch search, LevelMap map) {
-        if (!anomalies.all().isEmpty()) {
+        if (anomalies.breakAny(map)) {
             return null;
         }
         for (Level level : map.levels()) {

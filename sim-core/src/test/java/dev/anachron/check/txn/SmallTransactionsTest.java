@@ -49,6 +49,24 @@ class SmallTransactionsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLevelThatIsAskedAloneAgreesWithItsDefinition(boolean lists) {
+        Random random = new Random(lists ? 3 : 4);
+        for (int i = 0; i < HISTORIES; i++) {
+            Transactions history = draw(random, lists);
+            String level = LEVELS.get(i % LEVELS.size());
+            Verdict verdict = Objects.requireNonNull(
+                    IsolationJudge.judge(history, List.of(level), IsolationJudge.BUDGET)
+                            .get(level));
+            boolean allowed =
+                    new Visibility(history).allows(Objects.requireNonNull(Isolation.of(level)));
+            assertThat(verdict.status())
+                    .as(() -> level + " of\n" + text(history) + verdict.reason())
+                    .isEqualTo(allowed ? Status.VALID : Status.INVALID);
+        }
+    }
+
     static String text(Transactions on) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < on.size(); i++) {
