@@ -30,6 +30,15 @@ final class SeenThroughOthers {
 
     private final int[] writer;
 
+    /** Beside each writer, its place in its row. */
+    private final int[] place;
+
+    /** Beside each writer, its row. */
+    private final int[] row;
+
+    /** Beside each writer, the end of the writers of its key and row. */
+    private final int[] rowEnd;
+
     SeenThroughOthers(Transactions on, Writers writers, Reads reads) {
         this.on = on;
         this.writers = writers;
@@ -61,6 +70,21 @@ final class SeenThroughOthers {
                     writer[next[on.key(i)]++] = transaction;
                 }
             }
+        }
+        this.place = new int[writer.length];
+        this.row = new int[writer.length];
+        this.rowEnd = new int[writer.length];
+        for (int key = 0; key < last.length; key++) {
+            describeWriters(begin[key], begin[key + 1]);
+        }
+    }
+
+    /** Each read goes through the writers of its key, which is faster if their data lie together. */
+    private void describeWriters(int from, int end) {
+        for (int at = end - 1; at >= from; at--) {
+            place[at] = sessions.place(writer[at]);
+            row[at] = sessions.row(writer[at]);
+            rowEnd[at] = at + 1 < end && row[at + 1] == row[at] ? rowEnd[at + 1] : at + 1;
         }
     }
 
@@ -123,8 +147,8 @@ final class SeenThroughOthers {
             for (int i = 0; i < clock.length; i++) {
                 clock[i] = Math.max(clock[i], other[i]);
             }
-            int row = sessions.row(earlier);
-            clock[row] = Math.max(clock[row], sessions.place(earlier) + 1);
+            int own = sessions.row(earlier);
+            clock[own] = Math.max(clock[own], sessions.place(earlier) + 1);
         });
         for (int i = on.first(transaction); on.ok(transaction) && i < on.end(transaction); i++) {
             if (reads.saw(i) != Reads.NONE) {
@@ -153,43 +177,17 @@ final class SeenThroughOthers {
         int saw = reads.saw(read);
         int source = saw < 0 ? NONE : writers.owner(saw);
         int[] known = source == NONE ? null : clocks[source];
-        int at = begin[on.key(read)];
-        while (at < end) {
-            int row = sessions.row(writer[at]);
-            int after = clock[row] == 0 ? at : firstAfter(at, end, row, clock[row]);
-            int seen = after == at ? NONE : writer[after - 1];
-            boolean follows = seen == NONE
-                    || seen == source
-                    || (known != null && sessions.place(seen) < known[row]);
-            if (!follows) {
-                sink.read(seen, reader, read);
-            }
-            at = firstAfter(after, end, row, Integer.MAX_VALUE);
-        }
-    }
-
-    /** The first place from one on whose writer is of a later row, or not among the first ones of this row. */
-    private int firstAfter(int from, int end, int row, int count) {
-        int low = from;
-        int step = 1;
-        while (low + step < end && isAmong(writer[low + step], row, count)) {
-            low += step;
-            step *= 2;
-        }
-        int high = Math.min(end, low + step);
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (isAmong(writer[middle], row, count)) {
-                low = middle + 1;
-            } else {
-                high = middle;
+        for (int at = begin[on.key(read)]; at < end; at = rowEnd[at]) {
+            // Writers that the source had seen come before it anyway.
+            int before = known == null ? 0 : known[row[at]];
+            int count = clock[row[at]];
+            if (count > Math.max(before, place[at])) {
+                int found = Arrays.binarySearch(place, at, rowEnd[at], count - 1);
+                int last = found >= 0 ? found : -found - 2;
+                if (place[last] >= before && writer[last] != source) {
+                    sink.read(writer[last], reader, read);
+                }
             }
         }
-        return low;
-    }
-
-    private boolean isAmong(int transaction, int row, int count) {
-        return sessions.row(transaction) < row
-                || (sessions.row(transaction) == row && sessions.place(transaction) < count);
     }
 }
