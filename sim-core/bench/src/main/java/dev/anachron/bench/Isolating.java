@@ -137,7 +137,7 @@ final class Isolating {
         double median = Timing.median(own);
         table.append(String.format(
                 Locale.ROOT,
-                "| %s | %s | %.1f | %s | %s |\n",
+                "| %s | %s | %.2f | %s | %s |\n",
                 name,
                 level,
                 median,
@@ -148,7 +148,7 @@ final class Isolating {
     private static String peer(List<String> command, double seconds, double ours) {
         return command.isEmpty()
                 ? ""
-                : String.format(Locale.ROOT, "%.1f (%.2f)", seconds, seconds / ours);
+                : String.format(Locale.ROOT, "%.2f (%.2f)", seconds, seconds / ours);
     }
 
     private static List<String> java(String... args) {
