@@ -146,8 +146,12 @@ final class Isolating {
     }
 
     private static String peer(List<String> command, double seconds, double ours) {
-        return command.isEmpty()
-                ? ""
+        if (command.isEmpty()) {
+            return "";
+        }
+        // Shells count in hundredths of a second, so a shorter time gives no ratio.
+        return seconds < 0.015
+                ? "0.01 or less"
                 : String.format(Locale.ROOT, "%.2f (%.2f)", seconds, seconds / ours);
     }
 
