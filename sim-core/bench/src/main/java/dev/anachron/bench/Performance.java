@@ -4,7 +4,6 @@ import dev.anachron.render.Png;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.runner.RunnerException;
@@ -15,7 +14,7 @@ import org.openjdk.jmh.runner.RunnerException;
  *
  * <p>Arguments: the folder {@code docs}, then what to measure: {@code kernel}, {@code growth},
  * {@code commands}, {@code checkers}, {@code transactions}; without any, all of them. The exit code is 1
- * if something got slower than the figures that were on the page.
+ * if a table or a row is clearly slower than the figures that were on the page.
  */
 public final class Performance {
     private static final String PAGE = "performance.md";
@@ -24,7 +23,7 @@ public final class Performance {
 
     private final Path page;
     private final Path pictures;
-    private final List<String> slower = new ArrayList<>();
+    private final Slower slower = new Slower();
     private String text;
 
     private Performance(Path docs) throws IOException {
@@ -63,12 +62,8 @@ public final class Performance {
         if (wanted.contains("kernel")) {
             performance.kernel(peers);
         }
-        System.out.println(
-                performance.slower.isEmpty()
-                        ? "Nothing got slower than the figures that were on the page."
-                        : "Slower than the figures that were on the page:");
-        performance.slower.forEach(line -> System.out.println("  " + line));
-        System.exit(performance.slower.isEmpty() ? 0 : 1);
+        System.out.print(performance.slower.text());
+        System.exit(performance.slower.isClear() ? 1 : 0);
     }
 
     private void commands() throws IOException {
@@ -108,7 +103,7 @@ public final class Performance {
 
     /** Writes new tables, whose rows have names of this many columns, and says what got slower. */
     private void replace(String name, int names, String with) {
-        slower.addAll(Slower.than(between(text, name), with, names));
+        slower.compare(name, between(text, name), with, names);
         text = replaced(text, name, with);
     }
 

@@ -1,5 +1,6 @@
 package dev.anachron.bench;
 
+import static dev.anachron.bench.SlowerTest.compared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -17,9 +18,9 @@ class PairedTimesTest {
 
     @Test
     void aCommandIsSlowerIfItTakesLongerOnTheSameMachine() {
-        assertThat(Slower.than(sweep(30, 1), sweep(36, 1), 1)).hasSize(1);
-        assertThat(Slower.than(sweep(30, 1), sweep(20, 1), 1)).isEmpty();
-        assertThat(Slower.than(sweep(30, 1), sweep(60, 2), 1)).isEmpty();
+        assertThat(compared(sweep(30, 1), sweep(36, 1)).isClear()).isTrue();
+        assertThat(compared(sweep(30, 1), sweep(20, 1)).isClear()).isFalse();
+        assertThat(compared(sweep(30, 1), sweep(60, 2)).isClear()).isFalse();
     }
 
     private static String sweep(double seconds, double queueSeconds) {

@@ -1,5 +1,6 @@
 package dev.anachron.bench;
 
+import static dev.anachron.bench.SlowerTest.compared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -26,21 +27,19 @@ class RatioTableTest {
         RatioTable table = new RatioTable();
         table.cost(ROW, Contender.OURS, 2000);
         assertThat(table.costs()).endsWith("| " + ROW + " | 2,000 |  |  |  |  |  |\n");
-        assertThat(Slower.than(withEtcd("10,000 (5.00)"), table.costs(), 1)).isEmpty();
+        assertThat(compared(withEtcd("10,000 (5.00)"), table.costs()).isClear()).isFalse();
     }
 
     @Test
     void aFasterEtcdMeansThatOursGotSlower() {
-        assertThat(Slower.than(withEtcd("10,000 (5.00)"), withEtcd("8,000 (4.00)"), 1))
-                .containsExactly(
-                        ROW + ": etcd's raft takes 4.00 times as long as ours; it was 5.00 times");
+        assertThat(compared(withEtcd("10,000 (5.00)"), withEtcd("8,000 (4.00)")).text())
+                .contains(ROW + "; \"etcd's raft\" fell from 5.00 to 4.00");
     }
 
     @Test
     void aDigestThatCostsMoreIsNamed() {
-        assertThat(Slower.than(withDigest(0.15), withDigest(0.35), 1))
-                .containsExactly(
-                        "pp20: the run without it takes 0.740 times as long as ours; it was 0.870 times");
+        assertThat(compared(withDigest(0.15), withDigest(0.35)).text())
+                .contains("pp20; \"the run without it\" fell from 0.870 to 0.740");
     }
 
     private static String withDigest(double share) {
