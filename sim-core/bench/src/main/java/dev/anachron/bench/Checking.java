@@ -42,7 +42,7 @@ final class Checking {
     /** The table. */
     static String markdown(@Nullable GoPeers peers) throws IOException {
         StringBuilder text = new StringBuilder("""
-                | operations | clients | keys | | ours, ms | ns an operation \
+                | operations | clients | keys | | ours, ms | ns per operation \
                 | plain search, ms | Porcupine, ms |
                 |---|---|---|---|---|---|---|---|
                 """);

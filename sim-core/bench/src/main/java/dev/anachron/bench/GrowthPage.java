@@ -26,9 +26,9 @@ final class GrowthPage {
 
     static String markdown(List<Grown> sizes) {
         StringBuilder text = new StringBuilder("""
-                | nodes | clients | virtual s | commits | messages | messages a commit \
-                | CPU ns a message | CPU µs a commit | plain Java: ns a message \
-                | heap MB | heap bytes a commit |
+                | nodes | clients | virtual s | commits | messages | messages per commit \
+                | CPU ns per message | CPU µs per commit | plain Java: ns per message \
+                | heap MB | heap bytes per commit |
                 |---|---|---|---|---|---|---|---|---|---|---|
                 """);
         for (Grown size : sizes) {
@@ -73,8 +73,8 @@ final class GrowthPage {
         Grown last = sizes.get(sizes.size() - 1);
         String numbers = String.format(
                 Locale.ROOT,
-                "from %,.0f to %,.0f %s: processor time a message %,.0f → %,.0f ns,"
-                        + " messages a commit %.1f → %.1f",
+                "from %,.0f to %,.0f %s: processor time per message %,.0f → %,.0f ns,"
+                        + " messages per commit %.1f → %.1f",
                 from,
                 to,
                 what,
@@ -99,9 +99,9 @@ final class GrowthPage {
                                 List.of(
                                         new Series.Vertex(from / ROOM, 1),
                                         new Series.Vertex(to * ROOM, 1))),
-                        line("messages a commit", Role.WRITE, sizes, x, Grown::messagesPerCommit),
+                        line("messages per commit", Role.WRITE, sizes, x, Grown::messagesPerCommit),
                         marks(Role.WRITE, sizes, x, Grown::messagesPerCommit),
-                        line("CPU time a message", Role.LEADER, sizes, x, Grown::nanosPerMessage),
+                        line("CPU time per message", Role.LEADER, sizes, x, Grown::nanosPerMessage),
                         marks(Role.LEADER, sizes, x, Grown::nanosPerMessage),
                         line(
                                 "the same in plain Java",

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /** What the rounds measured, and how it is told: costs with their ratios, and our rates. */
 final class RatioTable {
     private static final String COSTS_HEAD = """
-            Nanoseconds of processor time a unit; in brackets how many times ours that is, which is
+            Nanoseconds of processor time per unit; in brackets how many times ours that is, which is
             the figure to quote.
 
             | | ours | plain Java | bare queue | SSJ, default list | SSJ, best list | etcd's raft |
@@ -32,7 +32,7 @@ final class RatioTable {
             """;
 
     private static final String ALLOCATIONS_HEAD = """
-            Bytes allocated a unit.
+            Bytes allocated per unit.
 
             | | ours | plain Java | SSJ, default list |
             |---|---|---|---|

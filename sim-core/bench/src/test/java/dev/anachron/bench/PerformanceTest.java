@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PerformanceTest {
     private static final String PAGE = "before\n<!-- a -->\nold\n<!-- /a -->\nafter\n";
 
-    /** Three times as many messages a commit for seven times as many nodes; twice as dear each. */
+    /** Three times as many messages per commit for seven times as many nodes; twice as dear each. */
     private static final List<Grown> SIZES = List.of(
             new Grown(3, 10, 1000, 100, 600, 60_000, 90, 4_000),
             new Grown(21, 10, 1000, 100, 1_800, 360_000, 90, 4_000),
@@ -60,10 +60,10 @@ class PerformanceTest {
     void growthIsShownAsMultiplesOfTheSmallestSize() {
         assertThat(GrowthPage.nodes(SIZES).text())
                 .contains(
-                        "line \"messages a commit\" write\n  3 1\n  21 3\n",
-                        "line \"CPU time a message\" leader\n  3 1\n  21 2\n",
+                        "line \"messages per commit\" write\n  3 1\n  21 3\n",
+                        "line \"CPU time per message\" leader\n  3 1\n  21 2\n",
                         "line \"the same in plain Java\" read\n  3 1\n  21 1\n");
         assertThat(GrowthPage.clients(SIZES).text())
-                .contains("line \"CPU time a message\" leader\n  1 1\n  1000 1\n");
+                .contains("line \"CPU time per message\" leader\n  1 1\n  1000 1\n");
     }
 }
