@@ -63,7 +63,7 @@ public final class Performance {
             performance.kernel(peers);
         }
         System.out.print(performance.slower.text());
-        System.exit(performance.slower.isClear() ? 1 : 0);
+        System.exit(performance.slower.isFound() ? 1 : 0);
     }
 
     private void commands() throws IOException {

@@ -91,12 +91,12 @@ final class Slower {
     }
 
     /** Whether anything has fallen by more than chance explains. */
-    boolean isClear() {
+    boolean isFound() {
         return !clear.isEmpty();
     }
 
     String text() {
-        String verdict = isClear()
+        String verdict = isFound()
                 ? list("Slower than the figures that were on the page:", clear)
                 : "No table or row is clearly slower than the figures that were on the page.\n";
         return doubtful.isEmpty()

@@ -18,9 +18,9 @@ class PairedTimesTest {
 
     @Test
     void aCommandIsSlowerIfItTakesLongerOnTheSameMachine() {
-        assertThat(compared(sweep(30, 1), sweep(36, 1)).isClear()).isTrue();
-        assertThat(compared(sweep(30, 1), sweep(20, 1)).isClear()).isFalse();
-        assertThat(compared(sweep(30, 1), sweep(60, 2)).isClear()).isFalse();
+        assertThat(compared(sweep(30, 1), sweep(36, 1)).isFound()).isTrue();
+        assertThat(compared(sweep(30, 1), sweep(20, 1)).isFound()).isFalse();
+        assertThat(compared(sweep(30, 1), sweep(60, 2)).isFound()).isFalse();
     }
 
     private static String sweep(double seconds, double queueSeconds) {

@@ -27,7 +27,7 @@ class RatioTableTest {
         RatioTable table = new RatioTable();
         table.cost(ROW, Contender.OURS, 2000);
         assertThat(table.costs()).endsWith("| " + ROW + " | 2,000 |  |  |  |  |  |\n");
-        assertThat(compared(withEtcd("10,000 (5.00)"), table.costs()).isClear()).isFalse();
+        assertThat(compared(withEtcd("10,000 (5.00)"), table.costs()).isFound()).isFalse();
     }
 
     @Test

@@ -23,7 +23,7 @@ class SlowerTest {
     void aRowIsSlowerIfAllItsRatiosFellByMoreThanAThird() {
         Slower slower = compared(BEFORE.replace("(3.00)", "(1.90)").replace("(5.00)", "(3.20)"));
 
-        assertThat(slower.isClear()).isTrue();
+        assertThat(slower.isFound()).isTrue();
         assertThat(slower.text()).isEqualTo("""
                 Slower than the figures that were on the page:
                   growth: nodes 5, clients 1,000; "plain Java" fell from 3.00 to 1.90
@@ -38,7 +38,7 @@ class SlowerTest {
                 .replace("(10)", "(8.5)")
                 .replace("(20)", "(17)"));
 
-        assertThat(slower.isClear()).isTrue();
+        assertThat(slower.isFound()).isTrue();
         assertThat(slower.text()).startsWith("""
                 Slower than the figures that were on the page:
                   growth: its ratios fell by 15 % in the median
@@ -49,7 +49,7 @@ class SlowerTest {
     void aSingleRatioIsNamedButMayBeChance() {
         Slower slower = compared(BEFORE.replace("(3.00)", "(1.00)").replace("(2.00)", "(1.81)"));
 
-        assertThat(slower.isClear()).isFalse();
+        assertThat(slower.isFound()).isFalse();
         assertThat(slower.text()).isEqualTo(NOTHING + """
                 These single ratios fell, perhaps by chance:
                   growth: nodes 5, clients 1,000; "plain Java" fell from 3.00 to 1.00

@@ -30,13 +30,13 @@ final class SeenThroughOthers {
 
     private final int[] writer;
 
-    /** Beside each writer, its place in its row. */
+    /** By index of {@link #writer}, the place of that transaction in its session. */
     private final int[] place;
 
-    /** Beside each writer, its row. */
+    /** By index of {@link #writer}, the {@linkplain Sessions row} of that transaction. */
     private final int[] row;
 
-    /** Beside each writer, the end of the writers of its key and row. */
+    /** By index of {@link #writer}, the next index with another key or row. */
     private final int[] rowEnd;
 
     SeenThroughOthers(Transactions on, Writers writers, Reads reads) {
@@ -75,12 +75,12 @@ final class SeenThroughOthers {
         this.row = new int[writer.length];
         this.rowEnd = new int[writer.length];
         for (int key = 0; key < last.length; key++) {
-            describeWriters(begin[key], begin[key + 1]);
+            copyPlaces(begin[key], begin[key + 1]);
         }
     }
 
-    /** Each read goes through the writers of its key, which is faster if their data lie together. */
-    private void describeWriters(int from, int end) {
+    /** Copies the rows and places of a key's writers, so that each read finds them together in memory. */
+    private void copyPlaces(int from, int end) {
         for (int at = end - 1; at >= from; at--) {
             place[at] = sessions.place(writer[at]);
             row[at] = sessions.row(writer[at]);
@@ -178,7 +178,7 @@ final class SeenThroughOthers {
         int source = saw < 0 ? NONE : writers.owner(saw);
         int[] known = source == NONE ? null : clocks[source];
         for (int at = begin[on.key(read)]; at < end; at = rowEnd[at]) {
-            // Writers that the source had seen come before it anyway.
+            // The writer of the value that was read follows all writers that it had seen.
             int before = known == null ? 0 : known[row[at]];
             int count = clock[row[at]];
             if (count > Math.max(before, place[at])) {
