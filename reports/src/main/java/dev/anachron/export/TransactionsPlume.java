@@ -2,7 +2,7 @@ package dev.anachron.export;
 
 import dev.anachron.check.Dossier;
 import dev.anachron.check.txn.Attempt;
-import dev.anachron.check.txn.Micro;
+import dev.anachron.check.txn.MicroOperation;
 import dev.anachron.check.txn.Recorded;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
@@ -43,7 +43,7 @@ final class TransactionsPlume {
             int session = sessions.computeIfAbsent(operation.process(), process -> sessions.size());
             boolean aborted = attempt.outcome() == Outcome.FAIL;
             if (aborted || attempt.tookEffect()) {
-                for (Micro micro : attempt.micros()) {
+                for (MicroOperation micro : attempt.micros()) {
                     lines.add(line(micro, keys, session, aborted ? ABORTED : operation.id()));
                 }
             }
@@ -56,13 +56,13 @@ final class TransactionsPlume {
     }
 
     private static String line(
-            Micro micro, SortedMap<String, Integer> keys, int session, int transaction) {
+            MicroOperation micro, SortedMap<String, Integer> keys, int session, int transaction) {
         return (micro.kind().writes() ? "w(" : "r(") + keys.get(micro.key()) + "," + value(micro)
                 + "," + session + "," + transaction + ")";
     }
 
     /** The number of a value; 0 for the initial one. */
-    private static long value(Micro micro) {
+    private static long value(MicroOperation micro) {
         int size = micro.writes().size();
         return size == 0 ? 0 : micro.writes().get(size - 1).id();
     }

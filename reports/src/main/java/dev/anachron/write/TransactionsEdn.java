@@ -6,7 +6,7 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Value.Text;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.txn.Attempt;
-import dev.anachron.check.txn.Micro;
+import dev.anachron.check.txn.MicroOperation;
 import dev.anachron.check.txn.Recorded;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.engine.Run;
@@ -132,7 +132,7 @@ final class TransactionsEdn {
     }
 
     private void line(Attempt attempt, int process, String type, String more) throws IOException {
-        List<Micro> micros = attempt.micros();
+        List<MicroOperation> micros = attempt.micros();
         boolean answered = type.equals("ok");
         out.append("{:index ").append(Long.toString(index));
         out.append(", :time ").append(Long.toString(nowNanos));
@@ -161,7 +161,7 @@ final class TransactionsEdn {
         index++;
     }
 
-    private static String text(Micro micro, boolean answered) {
+    private static String text(MicroOperation micro, boolean answered) {
         String function = switch (micro.kind()) {
             case WRITE -> ":w";
             case APPEND -> ":append";
@@ -177,7 +177,7 @@ final class TransactionsEdn {
                 : value.text();
     }
 
-    private static String ids(Micro micro, boolean answered) {
+    private static String ids(MicroOperation micro, boolean answered) {
         if (!answered && !micro.kind().writes()) {
             return "nil";
         }

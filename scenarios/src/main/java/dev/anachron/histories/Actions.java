@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Actions {
     private final TransactionsBuilder builder;
     private final MicroOperations micro;
-    private final WriteIds ids;
+    private final WriteIdKeys ids;
     private final @Nullable Edn initial;
     private @Nullable Increments increments;
     private boolean several;
@@ -22,7 +22,7 @@ final class Actions {
     Actions(TransactionsBuilder builder, @Nullable Edn initial, @Nullable Workload asked) {
         this.builder = builder;
         this.initial = initial;
-        this.ids = new WriteIds(builder);
+        this.ids = new WriteIdKeys(builder);
         this.micro = new MicroOperations(builder, initial, asked);
     }
 

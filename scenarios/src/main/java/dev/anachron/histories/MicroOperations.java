@@ -107,7 +107,7 @@ final class MicroOperations {
      * @param ended the value of its end; null if there is none, and then no read has a result
      * @param ids the writes behind its values; null unless a run wrote the history
      */
-    void add(Edn began, @Nullable Edn ended, WriteIds.@Nullable OfEvent ids)
+    void add(Edn began, @Nullable Edn ended, WriteIdKeys.@Nullable OfEvent ids)
             throws MalformedException {
         List<Edn> asked = items(began);
         List<Edn> answered = ended == null ? asked : items(ended);

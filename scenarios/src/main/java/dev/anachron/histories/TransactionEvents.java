@@ -194,7 +194,7 @@ final class TransactionEvents implements Events {
         }
         int line = event.place().line();
         Edn named = event.more(":client");
-        int transaction = actions.ofRun()
+        int transaction = actions.ofRun() || named != null
                 ? builder.call(named == null ? client.text() : named.name(), line)
                 : builder.call(client.number(), client.text(), line);
         open.put(client.number(), new Open(transaction, event));

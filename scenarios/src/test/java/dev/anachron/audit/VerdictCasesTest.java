@@ -41,6 +41,14 @@ class VerdictCasesTest {
         unanswered-writes-twice.yaml   |                | strict-serializable: holds
         equal-siblings.yaml            |                | lost-additions: "= 1", lost-writes: "= 1"
         lost-subtraction.yaml          |                | durability: violated, lost-writes: "= 1"
+        liar-names-no-server.yaml      |                | election-safety: holds
+        same-item-twice.yaml           |                | strict-serializable: holds
+        late-retry-undoes-delete.yaml  |                | durability: violated, lost-writes: "= 1"
+        late-retry-of-delete.yaml      |                | durability: violated, lost-writes: "= 1"
+        sums-on-two-branches.yaml      |                | durability: violated, lost-writes: "= 6"
+        only-in-a-backups-log.yaml     |                | durability: violated, lost-writes: "= 1"
+        only-in-a-cache.yaml           |                | durability: violated, lost-writes: "= 1"
+        refused-swap-first.yaml        |                | durability: violated, lost-writes: "= 1"
         comment-thread                 | replicas       | writes-follow-reads: violated
         """)
     void aRun(String scenario, String variant, String expect) {
@@ -78,6 +86,8 @@ class VerdictCasesTest {
         lost-append-proof.edn         | strict-serializable | 1 | lacks T1's append of 1
         h-txn-map-order.jsonl         | strict-serializable | 0 | holds
         h-txn-read-without-answer.edn | strict-serializable | 2 | with the value that was read
+        session-after-time-out.edn    | strong-session-serializable | 1 | in the same session
+        swap-after-delete.edn         | causal              | 0 | holds
         reply-without-question.edn    | writes-follow-reads | 1 | writes-follow-reads violated
         """)
     void aHistory(String file, String level, int code, String says) {

@@ -32,7 +32,7 @@ public final class OneJudge {
     }
 
     /**
-     * The same.
+     * Compares all variants of a result folder.
      *
      * @param untested whether the files must also show which promises nothing put to the test
      */

@@ -13,6 +13,7 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Stored.Holding;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.spi.Service;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -83,8 +84,9 @@ final class FinalReadsJudge implements Judge {
             if (ofKey.isEmpty() || !Changes.ofOneType(changes)) {
                 continue;
             }
-            notKept -=
-                    Survivors.of(changes, ofLatestEpoch(ofKey, result)).kept().size();
+            notKept -= Survivors.of(changes, lasting(ofKey, changes, result))
+                    .kept()
+                    .size();
             if (isComplete(ofKey, key, result) && !hidesData(changes, result)) {
                 Survivors survivors = Survivors.of(
                         changes, ofKey.stream().map(Operation::value).toList());
@@ -118,13 +120,21 @@ final class FinalReadsJudge implements Judge {
                                 version.has("witnesses") && version.number("witnesses") > 0);
     }
 
-    /** What a leader of an earlier epoch has does not count, even if nothing ever stops it. */
-    private static List<Value> ofLatestEpoch(List<Operation> reads, Result result) {
+    /** What a leader of an earlier epoch has does not count, even if nothing ever stops it; nor does a copy in a cache. */
+    private static List<Value> lasting(
+            List<Operation> reads, List<Operation> changes, Result result) {
         long latest =
                 reads.stream().mapToLong(read -> read.position().epoch()).max().orElseThrow();
+        Setup.Cluster cluster = result.setup().cluster();
+        Service.Homes homes = cluster.service(
+                        cluster.shards().of(reads.get(0).command().key()))
+                .homes();
         return reads.stream()
                 .filter(read -> result.run().history().circumstances().leaderless()
                         || read.position().epoch() == latest)
+                .filter(read -> changes.stream()
+                        .map(change -> homes.of(change.command()))
+                        .allMatch(origin -> origin == null || origin.equals(read.servedBy())))
                 .map(Operation::value)
                 .toList();
     }

@@ -14,7 +14,7 @@ final class Findings {
     /**
      * Something that Anachron got wrong.
      *
-     * @param kind the same for all defects that one check finds
+     * @param kind names the check that found it, so that shrinking can keep the defect
      */
     record Defect(String kind, String detail) {}
 

@@ -1,5 +1,6 @@
 package dev.anachron.client;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
@@ -7,6 +8,7 @@ import dev.anachron.spi.LocalClock;
 import dev.anachron.spi.Service;
 
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The environment of a client in a run.
@@ -19,6 +21,7 @@ import java.util.function.Function;
  * @param shards the nodes that keep each object
  * @param reach the nodes of each shard that it can reach
  * @param services how clients use each shard
+ * @param exists whether the run has a node or client of this name
  */
 public record ClientContext(
         RandomStream random,
@@ -28,7 +31,8 @@ public record ClientContext(
         int clients,
         Shards shards,
         Reach reach,
-        Function<Shard, Service> services) {
+        Function<Shard, Service> services,
+        Predicate<NodeId> exists) {
     /** The interface of the nodes that keep an object. */
     Service service(String key) {
         return services.apply(shards.of(key));

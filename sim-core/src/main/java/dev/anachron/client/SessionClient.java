@@ -372,7 +372,10 @@ public final class SessionClient implements Node {
 
             @Override
             public void call(NodeId server, long number) {
-                out.send(server, new Call(number));
+                // A node that lies can name a server that does not exist.
+                if (context.exists().test(server)) {
+                    out.send(server, new Call(number));
+                }
             }
 
             @Override

@@ -297,7 +297,8 @@ final class Kernel implements Charges {
                 setup.clients().size(),
                 cluster.shards(),
                 reach(settings),
-                shard -> Objects.requireNonNull(services.get(shard.name())));
+                shard -> Objects.requireNonNull(services.get(shard.name())),
+                byName::containsKey);
         process.start(
                 workload instanceof Recipe recipe
                         ? new SessionClient(settings, recipe, context)

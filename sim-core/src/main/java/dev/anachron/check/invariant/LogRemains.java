@@ -119,11 +119,23 @@ final class LogRemains implements Remains {
 
     private boolean isKept(Entry change, LogCopy leading) {
         for (LogCopy copy : copies.values()) {
-            if (copy.has(change) && !copy.givesUp(change, leading)) {
+            if (copy.has(change)
+                    && !copy.givesUp(change, leading)
+                    && !isStranded(change, copy, leading)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /**
+     * Whether the leader has lost an entry of its own epoch, and no read will find it at this follower either. A follower
+     * executes no entry that its leader lacks, and sums on two branches of a log are never added up.
+     */
+    private static boolean isStranded(Entry change, LogCopy copy, LogCopy leading) {
+        return leading.leads() == change.version().epoch()
+                && !leading.has(change)
+                && (!copy.hasExecuted(change) || (copy.adds(change) && leading.hasAnother(change)));
     }
 
     /**

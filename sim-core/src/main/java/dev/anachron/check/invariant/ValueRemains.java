@@ -3,6 +3,7 @@ package dev.anachron.check.invariant;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.order.Effect;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -19,8 +20,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The remains of a store whose replicas merge their objects (CRDTs), by their final values. A merge can drop a change
- * although the replica has a later version, so versions alone do not show what is there.
+ * The remains of a store by its final values, where versions alone do not show what is there: a merge of CRDTs can drop a
+ * change although the replica has a later version, and a copy in a cache expires.
  */
 final class ValueRemains implements Remains {
     private final FinalState state;
@@ -39,7 +40,9 @@ final class ValueRemains implements Remains {
         this.byVersions = byVersions;
         for (History ofObject : part.byObject()) {
             compare(ofObject.operations().stream()
-                    .filter(one -> !one.isRead() && one.outcome() != Outcome.FAIL)
+                    .filter(one -> !one.isRead()
+                            && one.outcome() != Outcome.FAIL
+                            && !one.value().equals(Value.of(false)))
                     .toList());
         }
     }
@@ -79,7 +82,7 @@ final class ValueRemains implements Remains {
             set(changes, values);
         } else if (all(changes, Command.Append.class, Command.Append.class)) {
             sequence(changes, values);
-        } else if (all(changes, Command.Write.class, Command.Delete.class)) {
+        } else if (changes.stream().allMatch(change -> Effect.of(change) != null)) {
             register(changes, values);
         }
     }
@@ -93,7 +96,7 @@ final class ValueRemains implements Remains {
     /** A write is lost if only values remain whose writes had ended before it began. */
     private void register(List<Operation> changes, List<Value> values) {
         List<Operation> remaining = changes.stream()
-                .filter(change -> values.contains(change.command().appliedTo(Value.NIL)))
+                .filter(change -> values.contains(Effect.of(change)))
                 .toList();
         Operation latest = null;
         for (Operation write : remaining) {

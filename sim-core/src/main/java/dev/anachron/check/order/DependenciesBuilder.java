@@ -283,6 +283,12 @@ final class DependenciesBuilder {
         if (byStore && operation.isRead()) {
             return byVersion(operation, value, changes);
         }
+        if (byStore && changes.register() && !operation.version().equals(Version.NONE)) {
+            int before = changes.before(operation.version());
+            if (value.equals(before < 0 ? Value.NIL : Effect.of(kept.get(before)))) {
+                return before;
+            }
+        }
         if (value instanceof Value.Siblings) {
             severalValues = severalValues < 0 ? operation.id() : severalValues;
             return unknown(

@@ -8,6 +8,8 @@ import dev.anachron.history.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of one object, by the value that they left and by version. */
@@ -17,7 +19,7 @@ final class ObjectChanges {
 
     private final Map<Value, Integer> byValue = new LinkedHashMap<>();
     private final Map<Value, Integer> second = new LinkedHashMap<>();
-    private final Map<Version, Integer> byVersion = new LinkedHashMap<>();
+    private final NavigableMap<Version, Integer> byVersion = new TreeMap<>();
     private final Map<Value, Integer> withoutEffect = new LinkedHashMap<>();
     private @Nullable Elements elements;
     private boolean written;
@@ -105,6 +107,12 @@ final class ObjectChanges {
 
     int ofVersion(Version version) {
         return byVersion.getOrDefault(version, Dependencies.UNKNOWN);
+    }
+
+    /** The acknowledged change that the store applied last before a version, or the initial state. */
+    int before(Version version) {
+        Map.Entry<Version, Integer> before = byVersion.lowerEntry(version);
+        return before == null ? Dependencies.INITIAL : before.getValue();
     }
 
     /** {@code c1 write x=1 or c2 write x=1}. */

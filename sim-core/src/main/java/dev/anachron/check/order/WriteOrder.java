@@ -1,7 +1,6 @@
 package dev.anachron.check.order;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
@@ -9,6 +8,7 @@ import dev.anachron.check.Dossier.Question;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Completed;
 import dev.anachron.trace.TraceEvent.Invoked;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;
@@ -16,8 +16,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,14 +47,14 @@ public final class WriteOrder {
         }
     }
 
-    private WriteOrder(Map<Version, Write> writes) {
+    private WriteOrder(Map<Version, Write> writes, Calls calls) {
         this.writes = writes;
         this.recency = new Recency(writes.values().stream()
                 .map(write -> new Recency.Write(
                         write.version(),
                         write.command(),
                         write.beganNanos(),
-                        write.committedNanos()))
+                        Math.min(write.committedNanos(), calls.answered(write.version()))))
                 .toList());
     }
 
@@ -71,18 +69,21 @@ public final class WriteOrder {
             throw new IllegalArgumentException("several shards have no common order of writes");
         }
         Map<Version, Write> writes = new LinkedHashMap<>();
+        Calls calls = new Calls();
         if (!mayBeLeaderless(trace)) {
-            return new WriteOrder(writes);
+            return new WriteOrder(writes, calls);
         }
-        SortedMap<NodeId, Long> asked = new TreeMap<>();
+
         trace.events().forEach(event -> {
             if (event instanceof Invoked invoked) {
-                asked.put(invoked.client(), invoked.atNanos());
+                calls.add(invoked);
+            } else if (event instanceof Completed completed) {
+                calls.add(completed);
             } else if (event instanceof Noted noted) {
-                see(noted, asked, writes);
+                see(noted, calls, writes);
             }
         });
-        return new WriteOrder(writes);
+        return new WriteOrder(writes, calls);
     }
 
     /**
@@ -91,24 +92,25 @@ public final class WriteOrder {
      */
     private static boolean mayBeLeaderless(Trace trace) {
         return trace.of(Noted.class)
-                .filter(noted ->
-                        !(noted.fact() instanceof Fact.Served || noted.fact() instanceof Fact.Ring))
+                .filter(noted -> !(noted.fact() instanceof Fact.Served
+                        || noted.fact() instanceof Fact.Ring
+                        || noted.fact() instanceof Fact.Acknowledged))
                 .findFirst()
                 .filter(noted -> noted.fact() instanceof Fact.Written)
                 .isPresent();
     }
 
     /** A coordinator may ask others before it gives a version, but a write begins with its client. */
-    private static void see(
-            Noted noted, SortedMap<NodeId, Long> asked, Map<Version, Write> writes) {
+    private static void see(Noted noted, Calls calls, Map<Version, Write> writes) {
         if (noted.fact() instanceof Fact.Written written) {
-            Write write = new Write(
+            writes.computeIfAbsent(
                     written.version(),
-                    noted,
-                    written,
-                    asked.getOrDefault(written.client(), noted.atNanos()),
-                    SimTime.NEVER);
-            writes.putIfAbsent(written.version(), write);
+                    version -> new Write(
+                            version,
+                            noted,
+                            written,
+                            calls.began(written, noted.atNanos()),
+                            SimTime.NEVER));
         } else if (noted.fact() instanceof Fact.Acknowledged acknowledged) {
             writes.computeIfPresent(
                     acknowledged.version(),

@@ -18,8 +18,8 @@ public final class Attempt {
     /** The writes that its client was told; without an answer, those that its statements ask for. */
     final List<Write> writes = new ArrayList<>();
 
-    final List<Micro> micros = new ArrayList<>();
-    final List<Micro> implied = new ArrayList<>();
+    final List<MicroOperation> micros = new ArrayList<>();
+    final List<MicroOperation> implied = new ArrayList<>();
     /** Whether the store's name of this attempt is known. */
     boolean named;
 
@@ -72,12 +72,12 @@ public final class Attempt {
     }
 
     /** Its reads and writes in order; without an answer, only writes. */
-    public List<Micro> micros() {
+    public List<MicroOperation> micros() {
         return Collections.unmodifiableList(micros);
     }
 
     /** Without an answer, the reads that follow from the values that it computed. */
-    public List<Micro> implied() {
+    public List<MicroOperation> implied() {
         return Collections.unmodifiableList(implied);
     }
 
@@ -134,7 +134,7 @@ public final class Attempt {
                         || write.guards > guards
                         || mayBeTheSeenOne(write, seen)
                         || (!whole && write.value.equals(Write.UNKNOWN))));
-        writes.forEach(write -> micros.add(Micro.of(write)));
+        writes.forEach(write -> micros.add(MicroOperation.of(write)));
     }
 
     /** A value that was read may be that of any write that computed one for its object, also of a later one. */

@@ -54,10 +54,10 @@ final class Attempts {
             }
             Recorded.actions(operation).forEach(action -> note(attempt, action));
         });
-        Looks looks = new Looks(history.operations(), keys);
+        PredicateReads predicateReads = new PredicateReads(history.operations(), keys);
         // Backwards, since the attempt that was read last is the one that may have committed.
         for (int i = all.size() - 1; i >= 0; i--) {
-            explain(all.get(i), looks);
+            explain(all.get(i), predicateReads);
         }
         implyReads();
         all.stream().filter(one -> one.outcome() != Outcome.OK).forEach(Attempt::listWrites);
@@ -99,14 +99,15 @@ final class Attempts {
                 && !(action.value() instanceof Value.Listing);
     }
 
-    private void explain(Attempt attempt, Looks looks) {
+    private void explain(Attempt attempt, PredicateReads predicateReads) {
         int written = 0;
-        for (Action action : looks.onObjects(Recorded.actions(attempt.operation()))) {
+        for (Action action : predicateReads.onObjects(Recorded.actions(attempt.operation()))) {
             if (action.kind().writes()) {
-                attempt.micros.add(Micro.of(attempt.writes.get(written++)));
+                attempt.micros.add(MicroOperation.of(attempt.writes.get(written++)));
             } else {
                 Kind kind = action.kind() == Action.Kind.FOUND ? Kind.READ_BY_CONDITION : Kind.READ;
-                attempt.micros.add(new Micro(kind, action.key(), action.value(), sources(action)));
+                attempt.micros.add(
+                        new MicroOperation(kind, action.key(), action.value(), sources(action)));
             }
         }
     }
@@ -146,11 +147,11 @@ final class Attempts {
                         .noneMatch(one -> one.attempt.outcome() == Outcome.INFO
                                 && one.write.value.equals(Write.UNKNOWN));
         if (previous.size() == 1 && computed.version > 1) {
-            attempt.implied.add(new Micro(Kind.READ, key, value, previous));
+            attempt.implied.add(new MicroOperation(Kind.READ, key, value, previous));
         } else if (first != null && initially && (alone || computed.version == 1)) {
-            attempt.implied.add(new Micro(Kind.READ, key, first, List.of()));
+            attempt.implied.add(new MicroOperation(Kind.READ, key, first, List.of()));
         } else if (alone) {
-            attempt.implied.add(new Micro(Kind.READ, key, value, writes));
+            attempt.implied.add(new MicroOperation(Kind.READ, key, value, writes));
         }
     }
 
@@ -237,7 +238,9 @@ final class Attempts {
                             .thenComparing(one -> one.attempt.outcome() == Outcome.FAIL)
                             .thenComparingLong(one -> one.write.version == 0
                                     ? 0
-                                    : Math.abs(one.write.version - version)))
+                                    : Math.abs(one.write.version - version))
+                            // A list is explained from its end.
+                            .thenComparingInt(one -> written.appends ? -one.write.index : 0))
                     .orElseThrow()
                     .write;
         }

@@ -154,7 +154,7 @@ public final class Recorded {
         for (int i = 0; i < all.size(); i++) {
             if (all.get(i).outcome() == Outcome.INFO) {
                 builder.operationsOf(numbers[i]);
-                for (Micro read : all.get(i).implied) {
+                for (MicroOperation read : all.get(i).implied) {
                     builder.knownToHaveRead();
                     add(read);
                 }
@@ -165,7 +165,7 @@ public final class Recorded {
         return builder.build();
     }
 
-    private void add(Micro micro) {
+    private void add(MicroOperation micro) {
         int key = builder.keys().of(micro.key());
         if (micro.value() instanceof Value.Listing) {
             int[] items = micro.writes().stream().mapToInt(this::value).toArray();

@@ -71,9 +71,9 @@ public final class TransactionsBuilder {
         return session.size() - 1;
     }
 
-    /** Adds a call of a run's client, whose session goes on after a transaction without an answer. */
+    /** Adds a call of a named client, whose session goes on after a transaction without an answer. */
     public int call(String client, int line) {
-        return call(byName.computeIfAbsent(client, unused -> byName.size()), client, line);
+        return call(byName.computeIfAbsent(client, unused -> -2 - byName.size()), client, line);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.anachron.protocol.cache;
 
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
+import dev.anachron.spi.FinalState;
 import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
@@ -13,6 +14,8 @@ import dev.anachron.spi.Setting;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** An origin and its caches, with their settings in scenarios. */
 public final class CacheProtocol implements Protocol {
@@ -93,6 +96,20 @@ public final class CacheProtocol implements Protocol {
             }
         }
         return objections;
+    }
+
+    /** Only origins count: a copy expires, and never goes back to its origin. */
+    @Override
+    public FinalState finalState(List<Node> nodes) {
+        SortedMap<String, FinalState.Content> objects = new TreeMap<>();
+        for (Node node : nodes) {
+            if (node instanceof Origin origin) {
+                origin.values()
+                        .forEach((key, value) ->
+                                objects.put(key, new FinalState.Content(List.of(value))));
+            }
+        }
+        return new FinalState(objects);
     }
 
     @Override

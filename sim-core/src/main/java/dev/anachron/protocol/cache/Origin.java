@@ -3,6 +3,7 @@ package dev.anachron.protocol.cache;
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.cache.CacheMessage.Copy;
 import dev.anachron.protocol.cache.CacheMessage.Fetch;
@@ -21,8 +22,10 @@ import dev.anachron.spi.Response;
 import dev.anachron.spi.Store;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The node that has the true values and takes all writes. */
 final class Origin implements Node {
@@ -30,6 +33,7 @@ final class Origin implements Node {
     private final boolean invalidates;
     private final Store store = new Store();
     private final Map<NodeId, Response.Done> answers = new LinkedHashMap<>();
+    private final Set<String> keys = new LinkedHashSet<>();
     private long changes;
 
     /** A write. */
@@ -53,6 +57,7 @@ final class Origin implements Node {
     private Response.Done execute(Change change) {
         Request request = change.request();
         changes = change.version().position();
+        keys.add(request.command().key());
         Store.Executed executed = store.apply(request.command(), change.version());
         Response.Done answer =
                 request.done(executed.value(), executed.cell().version(), change.version());
@@ -111,6 +116,12 @@ final class Origin implements Node {
         return latest.values().stream()
                 .map(version -> new Fact.Stored(version, Holding.TAKEN))
                 .toList();
+    }
+
+    Map<String, Value> values() {
+        Map<String, Value> values = new LinkedHashMap<>();
+        keys.forEach(key -> values.put(key, store.read(key).value()));
+        return values;
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
+import dev.anachron.spi.Precondition;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
@@ -62,7 +63,9 @@ public final class GossipProtocol implements Protocol {
 
     @Override
     public List<KeptPromises> promises() {
-        return List.of(KeptPromises.of("durability").unless(FailureMode.WRONG_CLOCKS));
+        return List.of(KeptPromises.of("durability")
+                .when(Precondition.NO_RETRY)
+                .unless(FailureMode.WRONG_CLOCKS));
     }
 
     @Override

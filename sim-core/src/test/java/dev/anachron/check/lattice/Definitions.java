@@ -408,7 +408,7 @@ final class Definitions {
         return everySession(relation, answers, (row, operation) -> true);
     }
 
-    /** The same, with a further demand on each judged operation in the whole row. */
+    /** Also makes a demand on each judged operation in the whole row. */
     private boolean everySession(
             Relation relation, IntPredicate answers, BiPredicate<List<Integer>, Integer> demand) {
         return all.stream()

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the keys that a run adds to Elle's format: {@code :write-ids}, which tells equal values
  * apart, {@code :by-condition}, {@code :implied-reads} and {@code :ids-in-order}. An id never replaces a value.
  */
-final class WriteIds {
+final class WriteIdKeys {
     private static final String IDS = ":write-ids";
 
     private final TransactionsBuilder builder;
@@ -24,7 +24,7 @@ final class WriteIds {
     private boolean begun;
     private boolean used;
 
-    WriteIds(TransactionsBuilder builder) {
+    WriteIdKeys(TransactionsBuilder builder) {
         this.builder = builder;
     }
 

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Turns each read by a condition into reads of the objects that it found and of those that it missed. */
-final class Looks {
+final class PredicateReads {
     private final SortedSet<String> keys;
     /** The number of answers to one read by a condition: each node answers for its own objects. */
     private final int answers;
@@ -23,14 +23,17 @@ final class Looks {
      *
      * @param keys all objects that any transaction wrote
      */
-    Looks(List<Operation> operations, SortedSet<String> keys) {
+    PredicateReads(List<Operation> operations, SortedSet<String> keys) {
         this.keys = keys;
-        this.answers = operations.stream().mapToInt(Looks::answersAtMost).min().orElse(1);
+        this.answers = operations.stream()
+                .mapToInt(PredicateReads::answersAtMost)
+                .min()
+                .orElse(1);
     }
 
     private static int answersAtMost(Operation operation) {
         List<Action> actions = Recorded.actions(operation);
-        long answers = actions.stream().filter(Looks::isLook).count();
+        long answers = actions.stream().filter(PredicateReads::isLook).count();
         if (answers == 0) {
             return Integer.MAX_VALUE;
         }

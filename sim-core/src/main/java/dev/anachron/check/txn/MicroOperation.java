@@ -13,9 +13,9 @@ import java.util.List;
  * @param writes its own write, or the writes that it read: one for each item of a list, and none
  *     for an initial value
  */
-public record Micro(Kind kind, String key, Value value, List<Write> writes) {
-    static Micro of(Write write) {
-        return new Micro(
+public record MicroOperation(Kind kind, String key, Value value, List<Write> writes) {
+    static MicroOperation of(Write write) {
+        return new MicroOperation(
                 write.appends ? Kind.APPEND : Kind.WRITE, write.key, write.value, List.of(write));
     }
 }
