@@ -49,6 +49,7 @@ class VerdictCasesTest {
         only-in-a-backups-log.yaml     |                | durability: violated, lost-writes: "= 1"
         only-in-a-cache.yaml           |                | durability: violated, lost-writes: "= 1"
         refused-swap-first.yaml        |                | durability: violated, lost-writes: "= 1"
+        completed-by-a-rival.yaml      |                | durability: holds
         comment-thread                 | replicas       | writes-follow-reads: violated
         """)
     void aRun(String scenario, String variant, String expect) {

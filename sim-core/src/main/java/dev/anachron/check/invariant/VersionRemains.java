@@ -238,6 +238,19 @@ final class VersionRemains implements Remains {
             Write write = find(acknowledged.version());
             if (write != null && remains(write.command().key(), write.version())) {
                 keep(write);
+                keepSources(write);
+            }
+        }
+    }
+
+    /** A proposer may complete the proposal of another one within its own. Only the later version is then acknowledged. */
+    private void keepSources(Write write) {
+        List<Version> madeOf = write.what().madeOf();
+        for (Version version : madeOf == null ? List.<Version>of() : madeOf) {
+            Write source = find(version);
+            if (source != null && source.committedNanos() == SimTime.NEVER
+                    && kept.computeIfAbsent(source.command().key(), unused -> new TreeSet<>()).add(version)) {
+                keepSources(source);
             }
         }
     }
