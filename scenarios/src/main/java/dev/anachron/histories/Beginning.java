@@ -41,6 +41,7 @@ final class Beginning {
         boolean readAsNothing;
         boolean readAsZero;
         boolean comesAgain;
+        boolean overwritten;
 
         Uses(ObjectType type) {
             this.type = type;
@@ -49,6 +50,7 @@ final class Beginning {
         void see(Operation operation, @Nullable Value initial) {
             Command command = operation.command();
             comesAgain |= initial != null && names(command, initial);
+            overwritten |= command instanceof Command.Write || command.conditional();
             type = typeBy(command, type);
             readAsNothing |= operation.ok()
                     && command instanceof Command.Read
@@ -146,7 +148,7 @@ final class Beginning {
     }
 
     private List<Command> counted(String key, Uses of, long number) {
-        if (number == 0 && !of.dependsOnTheFirst) {
+        if (number == 0 && !of.dependsOnTheFirst && !of.overwritten) {
             nothing.put(key, Value.of(0));
             return List.of();
         }

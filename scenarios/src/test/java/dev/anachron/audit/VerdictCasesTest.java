@@ -50,6 +50,13 @@ class VerdictCasesTest {
         only-in-a-cache.yaml           |                | durability: violated, lost-writes: "= 1"
         refused-swap-first.yaml        |                | durability: violated, lost-writes: "= 1"
         completed-by-a-rival.yaml      |                | durability: holds
+        total-wrong-in-every-audit.yaml |                | constant-total: violated
+        counter-set-to-zero.yaml       |                | lost-additions: "= 0", surplus-additions: "= 0"
+        counter-that-was-written.yaml  |                | lost-additions: "= 0", surplus-additions: "= 0"
+        deleted-set.yaml               |                | lost-items: "= 0", lost-additions: "= 0"
+        merged-without-an-addition.yaml |                | stale-reads: "= 2"
+        audit-of-some-accounts.yaml    |                | constant-total: holds
+        versions-used-twice.yaml       |                | lost-writes: "= 12"
         comment-thread                 | replicas       | writes-follow-reads: violated
         """)
     void aRun(String scenario, String variant, String expect) {
@@ -88,6 +95,7 @@ class VerdictCasesTest {
         h-txn-map-order.jsonl         | strict-serializable | 0 | holds
         h-txn-read-without-answer.edn | strict-serializable | 2 | with the value that was read
         session-after-time-out.edn    | strong-session-serializable | 1 | in the same session
+        counter-set-to-zero.edn       | linearizable        | 0 | holds
         swap-after-delete.edn         | causal              | 0 | holds
         reply-without-question.edn    | writes-follow-reads | 1 | writes-follow-reads violated
         """)

@@ -45,18 +45,42 @@ final class BruteForceJudge implements Judge {
             }
             return;
         }
-        Status linearizable = operations.stream()
-                .collect(Collectors.groupingBy(one -> one.command().key()))
-                .values()
-                .stream()
-                .map(ofObject ->
-                        Orders.exists(ofObject, Changes::before, Value.NIL, Changes::after))
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
+        Status linearizable = linearizable(operations, Changes::before);
+        if (linearizable == Status.VALID && result.is("linearizable", Status.INVALID)) {
+            linearizable = linearizable(
+                    operations,
+                    (first, second) ->
+                            Changes.before(first, second) || inLockstep(first, second, result));
+        }
         compare("linearizable", linearizable, result, findings);
         if (operations.size() <= FEW) {
             compare("sequential", sequential(operations), result, findings);
         }
+    }
+
+    private static Status linearizable(
+            List<Operation> operations, BiPredicate<Operation, Operation> before) {
+        return operations.stream()
+                .collect(Collectors.groupingBy(one -> one.command().key()))
+                .values()
+                .stream()
+                .map(ofObject -> Orders.exists(ofObject, before, Value.NIL, Changes::after))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /** If two clients each get an answer and call again in the same instant, both answers may count as earlier than both calls. */
+    private static boolean inLockstep(Operation first, Operation second, Result result) {
+        long instant = second.invokedNanos();
+        return first.ok()
+                && first.returnedNanos() == instant
+                && result.operations().stream()
+                        .anyMatch(next ->
+                                Changes.inSession(first, next) && next.invokedNanos() == instant)
+                && result.operations().stream()
+                        .anyMatch(last -> last.client().equals(second.client())
+                                && last.id() < second.id()
+                                && last.returnedNanos() == instant);
     }
 
     private static Status sequential(List<Operation> operations) {

@@ -2,6 +2,7 @@ package dev.anachron.generated;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.Operation;
 
 import java.util.Arrays;
@@ -48,6 +49,27 @@ final class NumbersJudge implements Judge {
             }
         });
         bounds(result, reads, findings);
+        implied(result, findings);
+    }
+
+    /** What one copy would have answered lacks nothing, and transfers that ran one after the other keep the total. */
+    private static void implied(Result result, Findings findings) {
+        for (String measure :
+                List.of("lost-additions", "surplus-additions", "lost-items", "returned-items")) {
+            if (result.is("linearizable", Status.VALID) && result.judged().measure(measure) > 0) {
+                findings.defect(
+                        measure + " in a linearizable run",
+                        Double.toString(result.judged().measure(measure)));
+            }
+        }
+        if (result.is("serializable", Status.VALID)
+                && result.is("constant-total", Status.INVALID)
+                && result.operations().stream().allMatch(Operation::ok)
+                && ValuesJudge.startsAlike(result)) {
+            findings.defect(
+                    "constant-total is violated in a serializable run",
+                    result.reason("constant-total"));
+        }
     }
 
     private static void latencies(

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Ancestry {
     private final WriteOrder order;
+    private final Function<Version, @Nullable Write> writeOf;
     /** The version of the last question, whose changes are kept. */
     private @Nullable Version of;
 
     private final SortedSet<Version> changes = new TreeSet<>();
     private final SortedSet<Version> writes = new TreeSet<>();
 
-    public Ancestry(WriteOrder order) {
+    /** Follows versions back through their writes, of which {@code writeOf} names the latest if a version was used twice. */
+    Ancestry(WriteOrder order, Function<Version, @Nullable Write> writeOf) {
+        this.writeOf = writeOf;
         this.order = order;
     }
 
@@ -34,7 +38,7 @@ public final class Ancestry {
         if (now.equals(version)) {
             return true;
         }
-        Write write = order.find(now);
+        Write write = writeOf.apply(now);
         if (write == null || replaces(write) || write.what().madeOf() == null) {
             return order.precedes(version, now);
         }
@@ -56,6 +60,11 @@ public final class Ancestry {
         return changes.contains(version);
     }
 
+    /** Forgets what it has followed, since a version now stands for another write. */
+    void reset() {
+        of = null;
+    }
+
     private void trace(Version now) {
         of = now;
         changes.clear();
@@ -66,7 +75,7 @@ public final class Ancestry {
             if (!changes.add(version)) {
                 continue;
             }
-            Write write = order.find(version);
+            Write write = writeOf.apply(version);
             if (write == null || replaces(write) || write.what().madeOf() == null) {
                 writes.add(version);
             } else {

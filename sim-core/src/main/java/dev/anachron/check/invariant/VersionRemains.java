@@ -81,7 +81,7 @@ final class VersionRemains implements Remains {
 
     VersionRemains(WriteOrder order, Trace trace) {
         this.order = order;
-        this.ancestry = new Ancestry(order);
+        this.ancestry = new Ancestry(order, this::find);
         this.comebacks = new Comebacks(trace);
         this.liars = trace.aftermath().liars();
         trace.events().insights().forEach(this::see);
@@ -248,8 +248,10 @@ final class VersionRemains implements Remains {
         List<Version> madeOf = write.what().madeOf();
         for (Version version : madeOf == null ? List.<Version>of() : madeOf) {
             Write source = find(version);
-            if (source != null && source.committedNanos() == SimTime.NEVER
-                    && kept.computeIfAbsent(source.command().key(), unused -> new TreeSet<>()).add(version)) {
+            if (source != null
+                    && source.committedNanos() == SimTime.NEVER
+                    && kept.computeIfAbsent(source.command().key(), unused -> new TreeSet<>())
+                            .add(version)) {
                 keepSources(source);
             }
         }
@@ -258,6 +260,7 @@ final class VersionRemains implements Remains {
     private void reuse(Noted noted, Fact.Written written, Write first) {
         Version version = written.version();
         kept.getOrDefault(first.command().key(), new TreeSet<>()).remove(version);
+        ancestry.reset();
         reused.put(version, new Write(version, noted, written, noted.atNanos(), SimTime.NEVER));
     }
 

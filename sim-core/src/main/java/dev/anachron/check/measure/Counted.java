@@ -3,11 +3,13 @@ package dev.anachron.check.measure;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
-
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The final state of a counter.
@@ -33,11 +35,32 @@ record Counted(long shown, long acknowledged, long asked) {
     }
 
     private static Counted of(LastReads.Seen seen) {
-        long shown = seen.read().value() instanceof Value.Int known ? known.number() : 0;
+        long shown = number(seen.read().value());
+        List<Operation> overwrites = seen.overwrites();
+        // The sum starts from any write that no later one has certainly replaced.
+        LongSummaryStatistics start = overwrites.stream()
+                .filter(one -> overwrites.stream().noneMatch(later -> replaces(later, one, seen)))
+                .mapToLong(one -> number(Effect.of(one)))
+                .summaryStatistics();
+        if (overwrites.stream().noneMatch(one -> one.ok() && one.precedes(seen.read()))) {
+            start.accept(0);
+        }
+        List<Operation> perhaps = seen.perhapsDone()
+                .filter(change ->
+                        overwrites.stream().noneMatch(later -> replaces(later, change, seen)))
+                .toList();
         return new Counted(
                 shown,
-                sum(seen.done(), 1) + sum(seen.perhapsDone(), -1),
-                sum(seen.perhapsDone(), 1) + sum(seen.done(), -1));
+                start.getMin() + sum(seen.done(), 1) + sum(perhaps.stream(), -1),
+                start.getMax() + sum(perhaps.stream(), 1) + sum(seen.done(), -1));
+    }
+
+    private static boolean replaces(Operation overwrite, Operation change, LastReads.Seen seen) {
+        return overwrite.ok() && change.precedes(overwrite) && overwrite.precedes(seen.read());
+    }
+
+    private static long number(@Nullable Value value) {
+        return value instanceof Value.Int known ? known.number() : 0;
     }
 
     /** The sum of the additions with this sign. */

@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
+import dev.anachron.check.order.Effect;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -23,11 +24,20 @@ final class LastReads {
 
     private LastReads() {}
 
-    /** A last read, with the changes that added elements to its object or removed some. */
-    record Seen(Operation read, List<Operation> changes) {
-        /** The changes that were acknowledged before the read was called. */
+    /**
+     * A last read, with the changes of its object.
+     *
+     * @param changes those that added elements or removed some
+     * @param overwrites those that may have replaced the whole object before the read returned
+     */
+    record Seen(Operation read, List<Operation> changes, List<Operation> overwrites) {
+        /** The changes that were acknowledged before the read was called, and that nothing can have overwritten. */
         Stream<Operation> done() {
-            return changes.stream().filter(change -> change.ok() && change.precedes(read));
+            return changes.stream()
+                    .filter(change -> change.ok()
+                            && change.precedes(read)
+                            && overwrites.stream()
+                                    .allMatch(overwrite -> overwrite.precedes(change)));
         }
 
         /** The changes that may have taken effect before the read returned. */
@@ -68,6 +78,7 @@ final class LastReads {
     private static List<Seen> find(History history) {
         SortedMap<String, Operation> last = new TreeMap<>();
         Map<String, List<Operation>> changes = new LinkedHashMap<>();
+        Map<String, List<Operation>> overwrites = new LinkedHashMap<>();
         Operation latest = null;
         for (Operation operation : history.operations()) {
             String key = operation.command().key();
@@ -79,13 +90,22 @@ final class LastReads {
                 }
             } else if (isPartial(operation.command())) {
                 changes.computeIfAbsent(key, unused -> new ArrayList<>()).add(operation);
+            } else if (operation.outcome() != Outcome.FAIL && Effect.of(operation) != null) {
+                overwrites.computeIfAbsent(key, unused -> new ArrayList<>()).add(operation);
             }
         }
         if (latest != null) {
             last.put(latest.command().key(), latest);
         }
         List<Seen> seen = new ArrayList<>();
-        last.forEach((key, read) -> seen.add(new Seen(read, changes.getOrDefault(key, List.of()))));
+        last.forEach((key, read) -> seen.add(new Seen(
+                read,
+                changes.getOrDefault(key, List.of()),
+                changes.containsKey(key)
+                        ? overwrites.getOrDefault(key, List.of()).stream()
+                                .filter(one -> !read.precedes(one))
+                                .toList()
+                        : List.of())));
         return seen;
     }
 

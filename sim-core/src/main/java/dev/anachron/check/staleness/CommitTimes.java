@@ -68,7 +68,15 @@ public final class CommitTimes {
     /** Null if a log orders all writes and no node started again, so that versions tell all. */
     private final @Nullable Overwrites overwrites;
 
-    private CommitTimes(List<Era> eras, WriteOrder order, @Nullable Overwrites overwrites) {
+    /** Null unless replicas merge their objects. */
+    private final @Nullable MissedElements elements;
+
+    private CommitTimes(
+            List<Era> eras,
+            WriteOrder order,
+            @Nullable Overwrites overwrites,
+            @Nullable MissedElements elements) {
+        this.elements = elements;
         this.overwrites = overwrites;
         this.eras = eras;
         this.order = order;
@@ -89,7 +97,8 @@ public final class CommitTimes {
                                         .of(ProcessChanged.class)
                                         .anyMatch(changed -> changed.change() == Change.RESTARTED)
                         ? new Overwrites(part.history())
-                        : null);
+                        : null,
+                order.leaderless() ? new MissedElements(part) : null);
     }
 
     private static Map<String, Line> acknowledged(WriteOrder order) {
@@ -212,7 +221,10 @@ public final class CommitTimes {
      */
     public List<Commit> missed(Operation read) {
         List<Commit> missed = missedByVersions(read);
-        return missed.isEmpty() && overwrites != null ? overwrites.missed(read) : missed;
+        if (missed.isEmpty() && overwrites != null) {
+            missed = overwrites.missed(read);
+        }
+        return missed.isEmpty() && elements != null ? elements.missed(read) : missed;
     }
 
     private List<Commit> missedByVersions(Operation read) {

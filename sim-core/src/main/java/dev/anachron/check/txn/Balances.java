@@ -116,7 +116,7 @@ public final class Balances {
                 List.of(evidence(wrong)));
     }
 
-    /** PredicateReads for a balance below zero. */
+    /** Looks for a balance below zero. */
     public Verdict covered() {
         for (int i = 0; i < on.size(); i++) {
             int overdrawn = accounts[i] == 0

@@ -11,20 +11,33 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-
+import dev.anachron.history.Outcome;
+import dev.anachron.spi.FinalState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The promises of a bank whose transactions only move money between accounts. */
 public final class BankChecker implements Checker {
     /** Both promises. */
     public static final List<Checker> ALL = List.of(
             new BankChecker(
-                    Balances.TOTAL, "All accounts together always hold the same.", Balances::total),
+                    Balances.TOTAL,
+                    "All accounts together always hold the same.",
+                    Balances::total,
+                    BankChecker::audits),
             new BankChecker(
-                    Balances.COVERED, "No account holds less than nothing.", Balances::covered));
+                    Balances.COVERED,
+                    "No account holds less than nothing.",
+                    Balances::covered,
+                    BankChecker::reads));
 
     /** The transactions that only read. */
     private static final Question<List<Operation>> READS =
@@ -35,14 +48,17 @@ public final class BankChecker implements Checker {
                                     .noneMatch(action -> action.kind().writes()))
                     .toList();
 
-    private static final Question<Balances> BALANCES =
-            run -> new Balances(balances(run.answer(READS)), false);
-
     private final String name;
     private final String promise;
     private final Function<Balances, Verdict> judgement;
+    private final Function<Dossier, List<Operation>> judged;
 
-    private BankChecker(String name, String promise, Function<Balances, Verdict> judgement) {
+    private BankChecker(
+            String name,
+            String promise,
+            Function<Balances, Verdict> judgement,
+            Function<Dossier, List<Operation>> judged) {
+        this.judged = judged;
         this.name = name;
         this.promise = promise;
         this.judgement = judgement;
@@ -97,15 +113,16 @@ public final class BankChecker implements Checker {
             return Verdict.unknown(
                     "This is a promise about transactions that only move something, and others were made.");
         }
-        Verdict verdict = judgement.apply(run.answer(BALANCES));
+        List<Operation> all = judged.apply(run);
+        Verdict verdict = judgement.apply(new Balances(balances(all, initialBalance(run)), false));
         List<Evidence> reads = new ArrayList<>();
         for (Evidence piece : verdict.evidence()) {
-            Operation read = run.answer(READS).get(piece.operation());
+            Operation read = all.get(piece.operation());
             reads.add(new Evidence(read.id(), read.invokedNanos(), piece.text()));
         }
         boolean wrong = name.equals(Balances.TOTAL) && verdict.status() == Status.INVALID;
         return wrong
-                ? explained(run.history(), verdict.reason(), reads.get(1))
+                ? explained(run.history(), verdict.reason(), reads.get(reads.size() - 1))
                         .or(() -> explained(run.history(), verdict.reason(), reads.get(0)))
                         .orElse(Verdict.invalid(verdict.reason(), reads))
                 : new Verdict(verdict.status(), verdict.reason(), reads, verdict.tested());
@@ -116,8 +133,61 @@ public final class BankChecker implements Checker {
         return new MetTransfers(history, reason, read).explained();
     }
 
-    private static Transactions balances(List<Operation> reads) {
+    private static List<Operation> reads(Dossier run) {
+        return run.answer(READS);
+    }
+
+    /** The reads of all accounts. One that leaves out an account of a transfer may show any total. */
+    private static List<Operation> audits(Dossier run) {
+        SortedSet<String> accounts = new TreeSet<>();
+        for (Operation operation : run.history().operations()) {
+            Recorded.statements(operation).stream()
+                    .filter(statement -> statement.writes() && operation.outcome() != Outcome.FAIL)
+                    .forEach(statement -> accounts.add(statement.target()));
+        }
+        List<Operation> whole = reads(run).stream()
+                .filter(read -> keys(read).containsAll(accounts))
+                .toList();
+        whole.stream()
+                .max(Comparator.comparingInt(read -> keys(read).size()))
+                .ifPresent(read -> accounts.addAll(keys(read)));
+        return whole.stream()
+                .filter(read -> keys(read).equals(accounts)
+                        && Recorded.actions(read).size() == accounts.size())
+                .toList();
+    }
+
+    private static SortedSet<String> keys(Operation read) {
+        return Recorded.actions(read).stream()
+                .map(Action::key)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The balance with which all accounts began; null if it is not known, or not the same for all. */
+    private static @Nullable Value initialBalance(Dossier run) {
+        FinalState state = run.trace().aftermath().finalState();
+        List<Value> first = Stream.concat(
+                        state == null
+                                ? Stream.empty()
+                                : state.objects().values().stream()
+                                        .map(FinalState.Content::initial),
+                        run.history().operations().stream()
+                                .flatMap(operation -> Recorded.actions(operation).stream())
+                                .filter(action -> action.kind() == Action.Kind.READ
+                                        && action.writer().isEmpty()
+                                        && action.version() == 0)
+                                .map(Action::value))
+                .map(value -> value.equals(Value.NIL) ? Value.of(0) : value)
+                .distinct()
+                .toList();
+        return first.size() == 1 && first.get(0) instanceof Value.Int ? first.get(0) : null;
+    }
+
+    private static Transactions balances(List<Operation> reads, @Nullable Value initial) {
         TransactionsBuilder builder = new TransactionsBuilder();
+        if (initial != null && !reads.isEmpty()) {
+            builder.values().callNothing(initial.text());
+        }
         for (Operation read : reads) {
             int number = builder.call(read.process(), read.client().name(), 0);
             builder.returned(number, read.outcome());
