@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The operations of a run without anything that the store said about itself. */
+/** The operations of a run without anything that the store said about its versions. */
 final class ClientsView {
     private ClientsView() {}
 
@@ -37,7 +37,7 @@ final class ClientsView {
                                 o.value(),
                                 Version.NONE,
                                 Version.NONE,
-                                null))
+ o.servedBy()))
                         .toList(),
                 new History.Circumstances(false, history.circumstances().lastFaultNanos()));
     }

@@ -150,7 +150,9 @@ final class FinalReadsJudge implements Judge {
         boolean asksOthers = cluster.settings().has("reads-from")
                 && !(cluster.settings().choice("reads-from").equals("all")
                         && readsAtAllAndAtOne(result));
-        return ownCopies.containsAll(shard.nodes()) && !asksOthers;
+        // A node may keep a copy for others and still not count itself among the replicas.
+        boolean sameRing = Result.versions(cluster).map(version -> version.has("replicas") ? version.number("replicas") : 0).distinct().count() == 1;
+        return ownCopies.containsAll(shard.nodes()) && !asksOthers && sameRing;
     }
 
     private static boolean readsAtAllAndAtOne(Result result) {
