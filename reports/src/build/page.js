@@ -10,7 +10,10 @@ var FilmWindow;
 /** @typedef {{name: string, client: boolean}} */
 var FilmParty;
 
-/** @typedef {{at: !Float64Array, kind: !Array<number>, party: !Array<number>, text: !Array<number>, link: !Array<number>}} */
+/**
+ * @typedef {{at: !Float64Array, kind: !Array<number>, party: !Array<number>, text: !Array<number>,
+ *   link: !Array<number>, stops: !Array<number>}}
+ */
 var FilmEvents;
 
 /**
@@ -22,14 +25,15 @@ var FilmMessages;
 
 /**
  * @typedef {{id: !Array<number>, client: !Array<number>, invoked: !Float64Array, returned: !Float64Array,
- *   outcome: !Array<number>, call: !Array<number>, result: !Array<number>, key: !Array<number>,
+ *   outcome: !Array<number>, call: !Array<number>, brief: !Array<number>, argument: !Array<number>,
+ *   many: !Array<number>, result: !Array<number>, key: !Array<number>,
  *   servedBy: !Array<number>, kind: !Array<number>, mark: !Array<number>}}
  */
 var FilmOperations;
 
 /**
- * @typedef {{atNanos: number, untilNanos: number, what: string, parties: !Array<number>, bit: boolean,
- *   number: number}}
+ * @typedef {{atNanos: number, untilNanos: number, what: string, type: string, splits: boolean,
+ *   parties: !Array<number>, bit: boolean, number: number}}
  */
 var FilmFault;
 
@@ -39,7 +43,7 @@ var FilmReign;
 /** @typedef {{lock: string, party: number, token: number, fromNanos: number, toNanos: number}} */
 var FilmTenure;
 
-/** @typedef {{atNanos: number, operation: number, text: string}} */
+/** @typedef {{atNanos: number, operation: number, text: string, parties: !Array<string>}} */
 var FilmSentence;
 
 /** @typedef {{atNanos: number, kind: string, text: string}} */
@@ -72,6 +76,8 @@ var FilmGrip;
 /**
  * @typedef {{states: !Array<!FilmSteps>, logs: !Array<{party: number, at: !Array<number>, slot: !Array<number>,
  *   term: !Array<number>, entry: !Array<number>}>, marks: !Array<!FilmSteps>, holdings: !Array<!FilmHolding>,
+ *   entries: {text: !Array<number>, id: !Array<number>, brief: !Array<number>},
+ *   versions: {text: !Array<number>, position: !Array<number>, epoch: !Array<number>, count: !Array<number>},
  *   leases: !Array<!FilmLease>, clocks: !Array<!FilmClock>, grips: !Array<!FilmGrip>}}
  */
 var FilmInterior;

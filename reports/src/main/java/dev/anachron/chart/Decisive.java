@@ -1,10 +1,17 @@
 package dev.anachron.chart;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.history.Operation;
+import dev.anachron.report.DescriptionParts;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Comparator;
 import java.util.List;
@@ -32,16 +39,16 @@ public record Decisive(long atNanos, String words) {
         List<Evidence> proof = finding.verdict().evidence();
         long last = judged.brokenNanos(finding);
         Evidence end = proof.stream()
-                .filter(one -> !one.text().matches("and \\d+ more.*"))
+                .filter(one -> one.operation() >= 0 || !one.parties().isEmpty())
                 .reduce(proof.get(0), (before, after) -> after);
-        Decisive broke = new Decisive(last, brief(end));
+        Decisive broke = new Decisive(last, brief(judged, finding, end));
         // The states of nodes prove what the nodes did wrong, but not a wrong answer to a client.
         boolean ofNodes = proof.stream().allMatch(one -> one.operation() < 0);
         Optional<Decisive> before = ofNodes ? Optional.empty() : before(judged, last);
         return before.or(() -> proof.stream()
                         .filter(one -> one.atNanos() < last)
                         .min(Comparator.comparingLong(Evidence::atNanos))
-                        .map(first -> new Decisive(first.atNanos(), brief(first))))
+                        .map(first -> new Decisive(first.atNanos(), brief(judged, finding, first))))
                 .map(first -> List.of(first, broke))
                 .orElse(List.of(broke));
     }
@@ -53,9 +60,48 @@ public record Decisive(long atNanos, String words) {
                 .orElse("");
     }
 
-    /** The text without the command's number, and without parts after a comma or in brackets. */
-    private static String brief(Evidence evidence) {
-        return evidence.text().replaceFirst(" \\S+#\\d+ ", " ").replaceFirst("(,| \\().*", "");
+    /** The operation or the fact, without the number of its request. */
+    private static String brief(Judged judged, Finding finding, Evidence evidence) {
+        if (evidence.operation() >= 0) {
+            Operation operation = judged.run().history().operation(evidence.operation());
+            boolean lost = finding.checker().equals("durability");
+            if (operation.command() instanceof Command.Transaction) {
+                return operation.client() + "'s transaction" + (lost ? " was acknowledged" : "");
+            }
+            if (lost) {
+                return evidence.text();
+            }
+            return operation.ok()
+                    ? operation.text()
+                    : operation.client() + " " + operation.command().text();
+        }
+        Noted noted = evidence.noted();
+        if (noted == null) {
+            return evidence.text();
+        }
+        return noted.node() + ": "
+                + entry(judged, evidence.entry())
+                        .map(entry -> "committed " + entry.entry() + " " + brief(entry.content()))
+                        .orElseGet(() -> brief(noted.fact()));
+    }
+
+    private static Optional<Fact.Append> entry(Judged judged, Version version) {
+        return version.equals(Version.NONE)
+                ? Optional.empty()
+                : judged.run()
+                        .trace()
+                        .of(Noted.class)
+                        .map(Noted::fact)
+                        .filter(fact -> fact instanceof Fact.Append append
+                                && append.entry().equals(version))
+                        .map(Fact.Append.class::cast)
+                        .findFirst();
+    }
+
+    private static String brief(Described described) {
+        return DescriptionParts.text(DescriptionParts.of(described).stream()
+                .filter(part -> !(part instanceof DescriptionParts.Request))
+                .toList());
     }
 
     private static List<Decisive> kept(Judged judged) {

@@ -1,6 +1,6 @@
 package dev.anachron.chart;
 
-import dev.anachron.figure.Decimals;
+import dev.anachron.base.Digits;
 import dev.anachron.figure.Figure;
 import dev.anachron.figure.Series.Vertex;
 
@@ -64,16 +64,16 @@ public record Quantiles(List<Double> sorted) {
 
     /** The name of a percentile: {@code p99.9}. */
     public static String name(double percentile) {
-        return "p" + Decimals.text(percentile, 1);
+        return "p" + Digits.plain(percentile, 1);
     }
 
     /** {@code p50 1.9, p95 4.05, p99 6.1 ms}. */
     public String text() {
         List<String> parts = new ArrayList<>();
         for (double percentile : known()) {
-            parts.add(name(percentile) + " " + Decimals.brief(at(percentile)));
+            parts.add(name(percentile) + " " + Digits.brief(at(percentile)));
         }
-        parts.add("max " + Decimals.brief(at(100)));
+        parts.add("max " + Digits.brief(at(100)));
         return String.join(", ", parts) + " ms";
     }
 }

@@ -4,15 +4,9 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent;
-import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
-import java.util.ArrayList;
-import java.util.Comparator;
+import dev.anachron.trace.ClusterTimeline;
+
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A time in which a node believed that it led. Times of different nodes may overlap, if a leader
@@ -23,27 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param span from the beginning of its role until another role, a crash or the end of the run
  */
 public record LeaderSpan(NodeId node, long epoch, TimeSpan span) {
-    private record Reign(long epoch, long sinceNanos) {}
-
     /** All of these times in the run, in the order of their beginnings. */
-    public static List<LeaderSpan> of(Trace trace, long endNanos) {
-        SortedMap<NodeId, Reign> reigning = new TreeMap<>();
-        List<LeaderSpan> spans = new ArrayList<>();
-        for (TraceEvent event : trace.events()) {
-            if (event instanceof TraceEvent.Noted noted && noted.fact() instanceof Fact.Role role) {
-                close(spans, noted.node(), reigning.remove(noted.node()), event.atNanos());
-                if (role.leads()) {
-                    reigning.put(noted.node(), new Reign(role.epoch(), event.atNanos()));
-                }
-            } else if (event instanceof TraceEvent.ProcessChanged process
-                    && process.change() == Change.CRASHED) {
-                close(spans, process.node(), reigning.remove(process.node()), event.atNanos());
-            }
-        }
-        reigning.forEach((node, reign) -> close(spans, node, reign, endNanos));
-        spans.sort(Comparator.comparingLong((LeaderSpan s) -> s.span().fromNanos())
-                .thenComparing(LeaderSpan::node));
-        return List.copyOf(spans);
+    public static List<LeaderSpan> of(ClusterTimeline timeline, long endNanos) {
+        return timeline.leaderships().stream()
+                .map(role -> new LeaderSpan(
+                        role.began().node(),
+                        ((Fact.Role) role.began().fact()).epoch(),
+                        TimeSpan.of(role, endNanos)))
+                .toList();
     }
 
     /**
@@ -57,13 +38,5 @@ public record LeaderSpan(NodeId node, long epoch, TimeSpan span) {
                 .mapToLong(other -> Math.max(other.span().fromNanos(), span.fromNanos()))
                 .min()
                 .orElse(SimTime.NEVER);
-    }
-
-    private static void close(
-            List<LeaderSpan> spans, NodeId node, @Nullable Reign reign, long atNanos) {
-        if (reign != null) {
-            long until = Math.max(atNanos, reign.sinceNanos());
-            spans.add(new LeaderSpan(node, reign.epoch(), new TimeSpan(reign.sinceNanos(), until)));
-        }
     }
 }

@@ -6,6 +6,7 @@ import dev.anachron.check.invariant.Roles;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.Operation;
+import dev.anachron.report.Judged;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,11 +46,12 @@ public final class OperationTimeline {
     private final SortedMap<NodeId, List<Operation>> lanes;
     private final int more;
 
-    private OperationTimeline(Run run, TimeSpan span, Highlights highlights) {
+    private OperationTimeline(Judged judged, TimeSpan span, Highlights highlights) {
+        Run run = judged.run();
         this.highlights = highlights;
         this.scale = new TimeScale(span, LEFT, RIGHT);
         this.faults = FaultRows.of(run.faults(), scale);
-        this.reigns = LeaderSpan.of(run.trace(), run.simulatedNanos());
+        this.reigns = LeaderSpan.of(judged.dossier().timeline(), run.simulatedNanos());
         this.shards = run.trace().shards();
         this.era = Roles.era(run.trace());
         this.leaders = reigns.stream()
@@ -72,14 +74,14 @@ public final class OperationTimeline {
      *
      * @param focus the part in a frame; null for none
      */
-    public static String overview(Run run, Highlights highlights, @Nullable TimeSpan focus) {
-        TimeSpan all = new TimeSpan(0, Math.max(1, run.simulatedNanos()));
-        return new OperationTimeline(run, all, highlights).draw(false, focus);
+    public static String overview(Judged judged, Highlights highlights, @Nullable TimeSpan focus) {
+        TimeSpan all = new TimeSpan(0, Math.max(1, judged.run().simulatedNanos()));
+        return new OperationTimeline(judged, all, highlights).draw(false, focus);
     }
 
     /** An enlarged part of the run, in which each operation is legible. */
-    public static String closeUp(Run run, Highlights highlights, TimeSpan span) {
-        return new OperationTimeline(run, span, highlights).draw(true, null);
+    public static String closeUp(Judged judged, Highlights highlights, TimeSpan span) {
+        return new OperationTimeline(judged, span, highlights).draw(true, null);
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.anachron.diagram;
 
+import dev.anachron.base.Digits;
+
 /**
  * Writes SVG elements with short coordinates. The page's style sheet defines their styles by class.
  */
@@ -112,10 +114,7 @@ public final class SvgCanvas {
      * times.
      */
     public static String number(double value) {
-        long tenths = Math.round(value * 10);
-        String sign = tenths < 0 ? "-" : "";
-        long size = Math.abs(tenths);
-        return size % 10 == 0 ? sign + size / 10 : sign + size / 10 + "." + size % 10;
+        return Digits.plain(Math.round(value * 10) / 10.0, 1);
     }
 
     static String escape(String text) {

@@ -1,6 +1,7 @@
 package dev.anachron.diagram;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.trace.Span;
 
 /**
  * A stretch of virtual time.
@@ -13,6 +14,13 @@ public record TimeSpan(long fromNanos, long toNanos) {
         if (toNanos < fromNanos) {
             throw new IllegalArgumentException("a span ends before it begins");
         }
+    }
+
+    /** A span of the timeline, in a run with this end. */
+    public static TimeSpan of(Span<?> span, long endNanos) {
+        return new TimeSpan(
+                span.fromNanos(),
+                span.ended() == null ? Math.max(endNanos, span.fromNanos()) : span.toNanos());
     }
 
     public long lengthNanos() {
@@ -38,11 +46,6 @@ public record TimeSpan(long fromNanos, long toNanos) {
 
     /** An instant for the page: {@code 2.413 s}. */
     public static String seconds(long atNanos) {
-        if (atNanos == SimTime.NEVER) {
-            return "never";
-        }
-        long millis = Math.round(atNanos / 1e6);
-        String fraction = Long.toString(1000 + Math.abs(millis % 1000)).substring(1);
-        return (millis < 0 ? "-" : "") + Math.abs(millis / 1000) + "." + fraction + " s";
+        return SimTime.moment(atNanos);
     }
 }

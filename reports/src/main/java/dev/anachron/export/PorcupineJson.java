@@ -4,17 +4,17 @@ import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.json.JsonArray;
+import dev.anachron.json.JsonObject;
 import dev.anachron.write.Content;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes the data of Porcupine's viewer ({@code visualization.go}): a partition for each object,
@@ -54,21 +54,20 @@ final class PorcupineJson {
     }
 
     static Content of(Run run) {
-        return Content.of(
-                JsonMapper.shared().writeValueAsString(new PorcupineJson(run).node()) + "\n");
+        return Content.of(new PorcupineJson(run).node().line() + "\n");
     }
 
-    private ObjectNode node() {
-        ObjectNode node = JsonNodeFactory.instance.objectNode();
-        ArrayNode partitions = node.putArray("Partitions");
+    private JsonObject node() {
+        JsonObject node = new JsonObject();
+        JsonArray partitions = node.putArray("Partitions");
         for (Collection<Operation> operations : byKey()) {
-            ObjectNode partition = partitions.addObject();
-            ArrayNode history = partition.putArray("History");
+            JsonObject partition = partitions.addObject();
+            JsonArray history = partition.putArray("History");
             operations.forEach(operation -> element(operation, history.addObject()));
             partition.putArray("PartialLinearizations");
             partition.putObject("Largest");
         }
-        ArrayNode annotations = node.putArray("Annotations");
+        JsonArray annotations = node.putArray("Annotations");
         List<Long> lines = new ArrayList<>();
         for (Run.FaultReport fault : run.faults()) {
             annotation(fault, line(fault, lines), annotations.addObject());
@@ -87,8 +86,8 @@ final class PorcupineJson {
         return byKey.values();
     }
 
-    private void element(Operation operation, ObjectNode node) {
-        node.put("ClientId", clients.get(operation.process()));
+    private void element(Operation operation, JsonObject node) {
+        node.put("ClientId", Objects.requireNonNull(clients.get(operation.process())));
         interval(operation.invokedNanos(), operation.latestEffectNanos(), node);
         node.put("Description", operation.text());
         node.put(
@@ -114,7 +113,7 @@ final class PorcupineJson {
         return line;
     }
 
-    private void annotation(Run.FaultReport fault, int line, ObjectNode node) {
+    private void annotation(Run.FaultReport fault, int line, JsonObject node) {
         node.put("ClientId", 0);
         node.put("Tag", line == 0 ? "faults" : "faults " + (line + 1));
         interval(fault.atNanos(), fault.untilNanos(), node);
@@ -125,10 +124,10 @@ final class PorcupineJson {
         node.put("BackgroundColor", "");
     }
 
-    private void interval(long fromNanos, long toNanos, ObjectNode node) {
-        node.put("Start", ranks.get(fromNanos));
+    private void interval(long fromNanos, long toNanos, JsonObject node) {
+        node.put("Start", Objects.requireNonNull(ranks.get(fromNanos)));
         node.put("OriginalStart", SimTime.text(fromNanos));
-        node.put("End", ranks.get(toNanos));
+        node.put("End", Objects.requireNonNull(ranks.get(toNanos)));
         node.put("OriginalEnd", SimTime.text(toNanos));
     }
 }

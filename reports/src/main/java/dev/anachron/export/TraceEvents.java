@@ -3,6 +3,7 @@ package dev.anachron.export;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
+import dev.anachron.json.JsonObject;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -19,9 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes Chrome's trace events, which Perfetto draws, with a process for each node and client. The
@@ -86,7 +84,7 @@ final class TraceEvents {
                 faults.remove(fault.fault());
             }
         } else if (event instanceof Dropped dropped) {
-            ObjectNode node = node("i", place(dropped.place()), STEPS, dropped.atNanos());
+            JsonObject node = node("i", place(dropped.place()), STEPS, dropped.atNanos());
             node.put("name", "lost: " + dropped.text()).put("s", "t");
             put(node);
         } else {
@@ -96,7 +94,7 @@ final class TraceEvents {
             } else if (event instanceof Delivered delivered) {
                 arrow(delivered);
             } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
-                ObjectNode node = node("C", place(noted.place()), STEPS, noted.atNanos());
+                JsonObject node = node("C", place(noted.place()), STEPS, noted.atNanos());
                 node.put("name", "epoch").putObject("args").put("epoch", role.epoch());
                 put(node);
             }
@@ -104,7 +102,7 @@ final class TraceEvents {
     }
 
     private void fault(FaultChanged fault, boolean begins, long atNanos) throws IOException {
-        ObjectNode node = node(begins ? "b" : "e", FAULTS, STEPS, atNanos);
+        JsonObject node = node(begins ? "b" : "e", FAULTS, STEPS, atNanos);
         node.put("cat", "fault").put("id", fault.fault()).put("name", fault.what());
         put(node);
     }
@@ -125,7 +123,7 @@ final class TraceEvents {
     }
 
     private void slice(String place, Step step, long nanos) throws IOException {
-        ObjectNode node = node("X", place(place), STEPS, step.atNanos());
+        JsonObject node = node("X", place(place), STEPS, step.atNanos());
         node.put("name", step.name()).put("dur", micros(nanos));
         node.putObject("args").put("all", step.all().toString());
         put(node);
@@ -137,11 +135,11 @@ final class TraceEvents {
         if (sent == null) {
             return;
         }
-        ObjectNode start = node("s", place(sent.place()), STEPS, sent.atNanos());
+        JsonObject start = node("s", place(sent.place()), STEPS, sent.atNanos());
         put(start.put("cat", "message")
                 .put("id", sent.id())
                 .put("name", sent.message().type()));
-        ObjectNode end = node("f", place(delivered.place()), STEPS, delivered.atNanos());
+        JsonObject end = node("f", place(delivered.place()), STEPS, delivered.atNanos());
         end.put("cat", "message")
                 .put("id", sent.id())
                 .put("name", sent.message().type());
@@ -151,7 +149,7 @@ final class TraceEvents {
     private void operation(Operation operation) throws IOException {
         boolean never = operation.returnedNanos() == SimTime.NEVER;
         long endNanos = never ? run.simulatedNanos() : operation.returnedNanos();
-        ObjectNode node =
+        JsonObject node =
                 node("X", place(operation.client().name()), OPERATIONS, operation.invokedNanos());
         node.put("dur", micros(Math.max(0, endNanos - operation.invokedNanos())));
         node.put("cat", operation.outcome().text()).put("name", operation.text());
@@ -172,14 +170,14 @@ final class TraceEvents {
     }
 
     private void name(String what, int process, int thread, String name) throws IOException {
-        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        JsonObject node = new JsonObject();
         node.put("ph", "M").put("pid", process).put("tid", thread).put("name", what);
         node.putObject("args").put("name", name);
         put(node);
     }
 
-    private static ObjectNode node(String phase, int process, int thread, long atNanos) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode();
+    private static JsonObject node(String phase, int process, int thread, long atNanos) {
+        JsonObject node = new JsonObject();
         node.put("ph", phase).put("pid", process).put("tid", thread).put("ts", micros(atNanos));
         return node;
     }
@@ -188,8 +186,8 @@ final class TraceEvents {
         return BigDecimal.valueOf(nanos, 3);
     }
 
-    private void put(ObjectNode node) throws IOException {
-        out.append(separator).append(JsonMapper.shared().writeValueAsString(node));
+    private void put(JsonObject node) throws IOException {
+        out.append(separator).append(node.line());
         separator = ",\n";
     }
 }

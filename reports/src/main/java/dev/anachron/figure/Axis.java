@@ -1,5 +1,7 @@
 package dev.anachron.figure;
 
+import dev.anachron.base.Digits;
+
 import java.util.List;
 
 /** One side of a picture. */
@@ -27,7 +29,7 @@ public sealed interface Axis {
      */
     record Numbers(String label, String unit, Scale scale, double from, double to) implements Axis {
         public Numbers {
-            if (!(Decimals.finite(from, "an axis") < Decimals.finite(to, "an axis"))) {
+            if (!(Finite.require(from, "an axis") < Finite.require(to, "an axis"))) {
                 throw new IllegalArgumentException("an axis from " + from + " to " + to);
             }
             if (!Double.isFinite(scale.position(from)) || !Double.isFinite(scale.position(to))) {
@@ -53,15 +55,15 @@ public sealed interface Axis {
         @Override
         public String text() {
             String measured = unit.isEmpty() ? label : label + " [" + unit + "]";
-            return measured + " " + scale.text() + " " + Decimals.text(from, 6) + " .. "
-                    + Decimals.text(to, 6);
+            return measured + " " + scale.text() + " " + Digits.plain(from, 6) + " .. "
+                    + Digits.plain(to, 6);
         }
     }
 
     /** An axis without labels, for positions that are not measured. */
     record Bare(double from, double to) implements Axis {
         public Bare {
-            if (!(Decimals.finite(from, "an axis") < Decimals.finite(to, "an axis"))) {
+            if (!(Finite.require(from, "an axis") < Finite.require(to, "an axis"))) {
                 throw new IllegalArgumentException("an axis from " + from + " to " + to);
             }
         }
@@ -78,7 +80,7 @@ public sealed interface Axis {
 
         @Override
         public String text() {
-            return "bare " + Decimals.text(from, 6) + " .. " + Decimals.text(to, 6);
+            return "bare " + Digits.plain(from, 6) + " .. " + Digits.plain(to, 6);
         }
     }
 

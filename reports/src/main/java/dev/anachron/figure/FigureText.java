@@ -1,5 +1,7 @@
 package dev.anachron.figure;
 
+import dev.anachron.base.Digits;
+
 import java.util.Locale;
 
 /** Lists a figure as text, one line per mark. An exclamation mark means emphasis. */
@@ -99,6 +101,6 @@ final class FigureText {
     }
 
     private static String number(double value) {
-        return Decimals.text(value, 6);
+        return Digits.plain(value, 6);
     }
 }

@@ -57,8 +57,9 @@ public final class Camera {
     }
 
     /** The film of a run. */
-    public static Film film(Judged judged, Cues cues) {
-        return new Camera(judged, cues).film();
+    public static Recording record(Judged judged, Cues cues) {
+        Camera camera = new Camera(judged, cues);
+        return new Recording(camera.film(), judged.run().history(), camera.words);
     }
 
     /** The windows that the film will have, for code that watches the nodes in the meantime. */
@@ -137,10 +138,18 @@ public final class Camera {
                         fault.atNanos(),
                         fault.untilNanos(),
                         fault.what(),
+                        fault.type(),
+                        splits(fault),
                         fault.parties().stream().map(this::place).toList(),
                         fault.hadEffect(),
                         number(fault)))
                 .toList();
+    }
+
+    private boolean splits(FaultReport fault) {
+        List<Setup.PlannedFault> planned = judged.variant().setup().faults();
+        return fault.planned() < planned.size()
+                && planned.get(fault.planned()).fault().splits();
     }
 
     private int number(FaultReport fault) {
@@ -152,7 +161,8 @@ public final class Camera {
 
     private List<Reign> reigns() {
         Trace trace = judged.run().trace();
-        List<LeaderSpan> spans = LeaderSpan.of(trace, judged.run().simulatedNanos());
+        List<LeaderSpan> spans =
+                LeaderSpan.of(judged.dossier().timeline(), judged.run().simulatedNanos());
         String era = Roles.era(trace);
         return spans.stream()
                 .map(span -> new Reign(

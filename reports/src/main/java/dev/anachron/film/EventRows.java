@@ -9,6 +9,7 @@ import dev.anachron.trace.TraceEvent.Completed;
 import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Invoked;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -26,6 +27,7 @@ final class EventRows {
     private final Column party = new Column();
     private final Column text = new Column();
     private final Column link = new Column();
+    private final Column stops = new Column();
 
     EventRows(WordTable words, ToIntFunction<NodeId> place, List<Integer> faults) {
         this.words = words;
@@ -55,11 +57,21 @@ final class EventRows {
     }
 
     private void add(TraceEvent event, int message) {
+        if (event instanceof ProcessChanged changed && stops(changed.change())) {
+            stops.add(at.size());
+        }
         at.add(event.atNanos());
         kind.add(Camera.KINDS.indexOf(event.kind()));
         party.add(party(event));
         text.add(message >= 0 ? WordTable.NONE : words.number(event.text()));
         link.add(message >= 0 ? message : link(event));
+    }
+
+    private static boolean stops(ProcessChanged.Change change) {
+        return switch (change) {
+            case CRASHED, PAUSED, REFUSED -> true;
+            case RESTARTED, RESUMED -> false;
+        };
     }
 
     private int party(TraceEvent event) {
@@ -91,7 +103,8 @@ final class EventRows {
                 kind.numbers(),
                 party.numbers(),
                 text.numbers(),
-                link.numbers());
+                link.numbers(),
+                stops.numbers());
     }
 
     Messages messages() {

@@ -1,5 +1,7 @@
 package dev.anachron.film;
 
+import dev.anachron.trace.FaultType;
+
 import java.util.List;
 
 /**
@@ -63,14 +65,16 @@ public record Film(
      * @param text the event in words; none for messages, which have their own text
      * @param link the row of the message, the number of the operation, or the row of the fault; -1
      *     for other events
+     * @param stops the rows of the events after which a process did not run; not a column
      */
-    public record Events(Numbers at, Numbers kind, Numbers party, Numbers text, Numbers link) {}
+    public record Events(
+            Numbers at, Numbers kind, Numbers party, Numbers text, Numbers link, Numbers stops) {}
 
     /**
      * The messages. A copy has a row of its own.
      *
      * @param number its {@code id} in the trace; copies share it
-     * @param type the first word of the text
+     * @param type the name of its kind
      * @param text the message
      * @param sent the sending times, as differences
      * @param arrived the time from the sending to the arrival; -1 if it did not arrive
@@ -99,6 +103,9 @@ public record Film(
      * @param returned the duration; -1 if it never returned
      * @param outcome in Jepsen's words: {@code ok}, {@code fail}, {@code info}
      * @param call the command
+     * @param brief the command in short
+     * @param argument the value that it writes, adds or removes; none for other commands
+     * @param many 1 if the answer to a read, or else the argument, has several items; otherwise 0
      * @param result the answer; none for commands without one
      * @param key the object
      * @param servedBy the node that answered; -1 for none
@@ -113,6 +120,9 @@ public record Film(
             Numbers returned,
             Numbers outcome,
             Numbers call,
+            Numbers brief,
+            Numbers argument,
+            Numbers many,
             Numbers result,
             Numbers key,
             Numbers servedBy,
@@ -122,6 +132,7 @@ public record Film(
     /**
      * The faults.
      *
+     * @param splits whether it divided the parties into groups
      * @param bit whether the fault had an effect
      * @param number its number among the faults of the scenario, from 1; 0 if it has none
      */
@@ -129,6 +140,8 @@ public record Film(
             long atNanos,
             long untilNanos,
             String what,
+            FaultType type,
+            boolean splits,
             List<Integer> parties,
             boolean bit,
             int number) {}
@@ -157,8 +170,9 @@ public record Film(
      * A sentence of the explanation.
      *
      * @param operation the operation that it is about; -1 for none
+     * @param parties the names of the parties that it is about, the one that acted first
      */
-    public record Sentence(long atNanos, int operation, String text) {}
+    public record Sentence(long atNanos, int operation, String text, List<String> parties) {}
 
     /**
      * A moment of interest.

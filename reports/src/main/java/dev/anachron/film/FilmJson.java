@@ -11,7 +11,7 @@ import dev.anachron.film.Film.Reign;
 import dev.anachron.film.Film.Sentence;
 import dev.anachron.film.Film.Tenure;
 import dev.anachron.film.Film.Window;
-import dev.anachron.json.JsonText;
+import dev.anachron.json.JsonWriter;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,22 +21,15 @@ import java.util.function.Consumer;
  * order.
  */
 public final class FilmJson {
-    /** The usual number of characters for an event, with all that belongs to it. */
-    private static final int LETTERS_PER_EVENT = 100;
+    private final JsonWriter out = JsonWriter.compact();
 
-    private final StringBuilder out;
-    private final ColumnText columns = new ColumnText();
-
-    private FilmJson(Film film) {
-        out = new StringBuilder(
-                (1 << 12) + LETTERS_PER_EVENT * film.events().at().size());
-    }
+    private FilmJson() {}
 
     /** The JSON on one line. */
     public static String of(Film film) {
-        FilmJson json = new FilmJson(film);
+        FilmJson json = new FilmJson();
         json.object(() -> json.film(film));
-        return json.out.toString();
+        return json.out.text();
     }
 
     private void film(Film film) {
@@ -77,6 +70,7 @@ public final class FilmJson {
         column("party", events.party());
         column("text", events.text());
         column("link", events.link());
+        column("stops", events.stops());
     }
 
     private void messages(Messages messages) {
@@ -99,6 +93,9 @@ public final class FilmJson {
         column("returned", operations.returned());
         column("outcome", operations.outcome());
         column("call", operations.call());
+        column("brief", operations.brief());
+        column("argument", operations.argument());
+        column("many", operations.many());
         column("result", operations.result());
         column("key", operations.key());
         column("servedBy", operations.servedBy());
@@ -110,6 +107,8 @@ public final class FilmJson {
         number("atNanos", fault.atNanos());
         number("untilNanos", fault.untilNanos());
         text("what", fault.what());
+        text("type", fault.type().name());
+        truth("splits", fault.splits());
         column("parties", Numbers.of(fault.parties().stream().mapToLong(i -> i).toArray()));
         truth("bit", fault.bit());
         number("number", fault.number());
@@ -135,6 +134,7 @@ public final class FilmJson {
         number("atNanos", sentence.atNanos());
         number("operation", sentence.operation());
         text("text", sentence.text());
+        texts("parties", sentence.parties());
     }
 
     private void moment(Moment moment) {
@@ -154,6 +154,8 @@ public final class FilmJson {
         objects("logs", interior.logs(), this::log);
         objects("marks", interior.marks(), this::steps);
         objects("holdings", interior.holdings(), this::holding);
+        object("entries", () -> entries(interior.entries()));
+        object("versions", () -> versions(interior.versions()));
         objects("leases", interior.leases(), this::lease);
         objects("clocks", interior.clocks(), this::clock);
         objects("grips", interior.grips(), this::grip);
@@ -181,6 +183,19 @@ public final class FilmJson {
         column("at", holding.at());
         column("version", holding.version());
         column("value", holding.value());
+    }
+
+    private void entries(Interior.Entries entries) {
+        column("text", entries.text());
+        column("id", entries.id());
+        column("brief", entries.brief());
+    }
+
+    private void versions(Interior.Versions versions) {
+        column("text", versions.text());
+        column("position", versions.position());
+        column("epoch", versions.epoch());
+        column("count", versions.count());
     }
 
     private void lease(Interior.Lease lease) {
@@ -212,31 +227,31 @@ public final class FilmJson {
     // The components of an object
 
     private void text(String key, String text) {
-        key(key);
-        JsonText.quote(text, out);
+        out.name(key).value(text);
     }
 
     private void number(String key, long number) {
-        key(key);
-        out.append(number);
+        out.name(key).value(number);
     }
 
     private void truth(String key, boolean truth) {
-        key(key);
-        out.append(truth);
+        out.name(key).value(truth);
     }
 
     private void texts(String key, List<String> texts) {
-        list(key, texts, text -> JsonText.quote(text, out));
+        list(key, texts, out::value);
     }
 
     private void column(String key, Numbers column) {
-        key(key);
-        columns.write(column, out);
+        out.name(key).beginArray();
+        for (int row = 0; row < column.size(); row++) {
+            out.value(column.get(row));
+        }
+        out.endArray();
     }
 
     private void object(String key, Runnable parts) {
-        key(key);
+        out.name(key);
         object(parts);
     }
 
@@ -245,27 +260,14 @@ public final class FilmJson {
     }
 
     private <T> void list(String key, List<T> items, Consumer<T> each) {
-        key(key);
-        out.append('[');
-        String between = "";
-        for (T item : items) {
-            out.append(between);
-            each.accept(item);
-            between = ",";
-        }
-        out.append(']');
+        out.name(key).beginArray();
+        items.forEach(each);
+        out.endArray();
     }
 
     private void object(Runnable parts) {
-        out.append('{');
+        out.beginObject();
         parts.run();
-        out.append('}');
-    }
-
-    private void key(String key) {
-        if (out.charAt(out.length() - 1) != '{') {
-            out.append(',');
-        }
-        out.append('"').append(key).append("\":");
+        out.endObject();
     }
 }

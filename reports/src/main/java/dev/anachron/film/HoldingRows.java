@@ -24,7 +24,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 
 /**
  * Records the versions of objects at nodes: in a store without a leader, the versions that nodes
@@ -58,15 +57,15 @@ final class HoldingRows {
 
     /** The versions of one object at one node, with their values. */
     private final class Held {
-        final SortedMap<Version, String> versions = new TreeMap<>();
+        final SortedMap<Version, Value> versions = new TreeMap<>();
         final Track track = new Track(shots, words, 2);
 
-        void only(long atNanos, Version version, String value) {
+        void only(long atNanos, Version version, Value value) {
             versions.clear();
             put(atNanos, version, value);
         }
 
-        void put(long atNanos, Version version, String value) {
+        void put(long atNanos, Version version, Value value) {
             versions.put(version, value);
             step(atNanos);
         }
@@ -86,16 +85,10 @@ final class HoldingRows {
                 track.nothing(atNanos);
                 return;
             }
-            if (versions.size() == 1) { // as nearly always
-                Version only = versions.firstKey();
-                track.step(atNanos, only.toString(), versions.get(only));
-                return;
-            }
-            String which = versions.keySet().stream()
-                    .map(Version::toString)
-                    .collect(Collectors.joining(" "));
-            String what = versions.values().stream().distinct().collect(Collectors.joining(" | "));
-            track.step(atNanos, which, what);
+            track.step(
+                    atNanos,
+                    new HeldVersions(List.copyOf(versions.keySet())),
+                    new HeldValues(List.copyOf(versions.values())));
         }
     }
 
@@ -138,18 +131,16 @@ final class HoldingRows {
         String key = what.command().key();
         Version version = stored.version();
         switch (stored.holding()) {
-            case TAKEN -> at(held, key, node).only(atNanos, version, text(what));
-            case BESIDE -> at(held, key, node).put(atNanos, version, text(what));
+            case TAKEN -> at(held, key, node).only(atNanos, version, value(what));
+            case BESIDE -> at(held, key, node).put(atNanos, version, value(what));
             case DROPPED -> at(held, key, node).remove(atNanos, version);
-            case HINTED -> at(hinted, key, node).put(atNanos, version, text(what));
+            case HINTED -> at(hinted, key, node).put(atNanos, version, value(what));
             case DISCARDED -> at(hinted, key, node).remove(atNanos, version);
         }
     }
 
-    private static String text(Fact.Written what) {
-        return what.command() instanceof Command.Delete
-                ? "deleted"
-                : what.value().text();
+    private static Value value(Fact.Written what) {
+        return what.command() instanceof Command.Delete ? Value.nothing("deleted") : what.value();
     }
 
     private Held at(SortedMap<String, SortedMap<NodeId, Held>> among, String key, NodeId node) {
@@ -162,7 +153,7 @@ final class HoldingRows {
         Store.Cell cell = store.apply(command, version).cell();
         values.computeIfAbsent(command.key(), unused -> new TreeMap<>())
                 .putIfAbsent(version, cell.value());
-        at(held, command.key(), node).only(atNanos, cell.version(), cell.value().text());
+        at(held, command.key(), node).only(atNanos, cell.version(), cell.value());
     }
 
     /** A node has restored its state from a snapshot up to this entry. */
@@ -173,7 +164,7 @@ final class HoldingRows {
             if (newest != null) {
                 fresh.apply(new Command.Write(key, newest.getValue()), newest.getKey());
                 Value value = newest.getValue();
-                at(held, key, node).only(atNanos, newest.getKey(), value.text());
+                at(held, key, node).only(atNanos, newest.getKey(), value);
             } else {
                 at(held, key, node).clear(atNanos);
             }

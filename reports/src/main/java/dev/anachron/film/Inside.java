@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
@@ -42,14 +44,62 @@ final class Inside {
         states.read(run.states());
         leases.read(run.states());
         logs.end();
+        List<Interior.Steps> fields = states.rows(place);
+        List<Interior.Log> entries = logs.logs(place);
+        List<Interior.Steps> marks = logs.marks(place);
+        List<Interior.Holding> held = holdings.rows(place);
         return new Interior(
-                states.rows(place),
-                logs.logs(place),
-                logs.marks(place),
-                holdings.rows(place),
+                fields,
+                entries,
+                marks,
+                held,
+                entries(entries, words),
+                versions(held, words),
                 leases.rows(place),
                 ClockRows.of(clocks, place),
                 grips(run.faults()));
+    }
+
+    private static Interior.Entries entries(List<Interior.Log> logs, WordTable words) {
+        Column text = new Column();
+        Column id = new Column();
+        Column brief = new Column();
+        for (long word : used(logs.stream().map(Interior.Log::entry).toList())) {
+            EntryLabel label = words.source(word, EntryLabel.class);
+            String own = label.id();
+            text.add(word);
+            id.add(own.isEmpty() ? WordTable.NONE : words.number(own));
+            brief.add(words.number(label.brief()));
+        }
+        return new Interior.Entries(text.numbers(), id.numbers(), brief.numbers());
+    }
+
+    private static Interior.Versions versions(List<Interior.Holding> holdings, WordTable words) {
+        Column text = new Column();
+        Column position = new Column();
+        Column epoch = new Column();
+        Column count = new Column();
+        for (long word : used(holdings.stream().map(Interior.Holding::version).toList())) {
+            HeldVersions held = words.source(word, HeldVersions.class);
+            text.add(word);
+            position.add(held.newest().position());
+            epoch.add(held.newest().epoch());
+            count.add(held.versions().size());
+        }
+        return new Interior.Versions(
+                text.numbers(), position.numbers(), epoch.numbers(), count.numbers());
+    }
+
+    /** The different words in these columns. */
+    private static SortedSet<Long> used(List<Numbers> columns) {
+        SortedSet<Long> used = new TreeSet<>();
+        for (Numbers column : columns) {
+            for (int row = 0; row < column.size(); row++) {
+                used.add(column.get(row));
+            }
+        }
+        used.remove((long) WordTable.NONE);
+        return used;
     }
 
     /** The order of writes at each node. Every shard has its own. */

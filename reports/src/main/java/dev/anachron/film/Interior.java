@@ -11,6 +11,8 @@ import java.util.List;
  * @param logs the logs of nodes that have one
  * @param marks the positions up to which a log is committed, applied, or replaced by a snapshot
  * @param holdings the versions of objects at nodes
+ * @param entries the short texts for the entries of the logs
+ * @param versions the order of the versions in the holdings
  * @param leases leases and promises that last until a moment of some party's own clock
  * @param clocks the clocks that were wrong at some time
  * @param grips the links that faults affected
@@ -20,6 +22,8 @@ public record Interior(
         List<Log> logs,
         List<Steps> marks,
         List<Holding> holdings,
+        Entries entries,
+        Versions versions,
         List<Lease> leases,
         List<Clock> clocks,
         List<Grip> grips) {
@@ -52,6 +56,25 @@ public record Interior(
      */
     public record Holding(
             int party, String object, boolean hint, Numbers at, Numbers version, Numbers value) {}
+
+    /**
+     * A row for each different entry.
+     *
+     * @param text its content, as in {@link Log#entry()}
+     * @param id the protocol's own number for it; -1 for none
+     * @param brief its command in short
+     */
+    public record Entries(Numbers text, Numbers id, Numbers brief) {}
+
+    /**
+     * A row for each different set of versions.
+     *
+     * @param text the versions, as in {@link Holding#version()}
+     * @param position the position of the newest one
+     * @param epoch its epoch
+     * @param count the number of versions
+     */
+    public record Versions(Numbers text, Numbers position, Numbers epoch, Numbers count) {}
 
     /**
      * A lease of a party, or a promise that it gave.

@@ -89,7 +89,7 @@ final class LogRows {
 
         private void put(long atNanos, Version version, Described content) {
             entries.put(version.position(), version);
-            slot(version.position()).step(atNanos, version.epoch(), content.text());
+            slot(version.position()).step(atNanos, version.epoch(), new EntryLabel(content));
             forget(atNanos, version.position() - TAIL);
         }
 

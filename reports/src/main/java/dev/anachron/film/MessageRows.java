@@ -130,10 +130,8 @@ final class MessageRows {
         if (message == last) {
             return;
         }
-        String line = message.text();
-        int space = line.indexOf(' ');
-        lastType = words.number(space < 0 ? line : line.substring(0, space));
-        lastText = words.number(line);
+        lastType = words.number(message.type());
+        lastText = words.number(message.text());
         last = message;
     }
 

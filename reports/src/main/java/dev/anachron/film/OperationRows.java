@@ -1,7 +1,9 @@
 package dev.anachron.film;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
 import dev.anachron.film.Film.Operations;
 import dev.anachron.film.Film.Window;
 import dev.anachron.history.History;
@@ -22,6 +24,9 @@ final class OperationRows {
     private final Column returned = new Column();
     private final Column outcome = new Column();
     private final Column call = new Column();
+    private final Column brief = new Column();
+    private final Column argument = new Column();
+    private final Column many = new Column();
     private final Column result = new Column();
     private final Column key = new Column();
     private final Column servedBy = new Column();
@@ -55,12 +60,32 @@ final class OperationRows {
         returned.add(never ? -1 : returnedNanos - operation.invokedNanos());
         outcome.add(words.number(operation.outcome().text()));
         call.add(words.number(operation.command().text()));
+        brief.add(words.number(CommandLabel.brief(operation.command())));
+        String written = CommandLabel.argument(operation.command());
+        argument.add(written.isEmpty() ? WordTable.NONE : words.number(written));
+        many.add(hasItems(operation) ? 1 : 0);
         boolean answered = operation.ok() && operation.command().answers();
         result.add(answered ? words.number(operation.value().text()) : WordTable.NONE);
         key.add(words.number(operation.command().key()));
         servedBy.add(server == null ? WordTable.NONE : place.applyAsInt(server));
         kind.add(operation.isRead() ? 0 : 1);
         mark.add(marks.getOrDefault(operation.id(), 0));
+    }
+
+    private static boolean hasItems(Operation operation) {
+        Command command = operation.command();
+        if (command instanceof Command.Write write) {
+            return hasItems(write.value());
+        }
+        return operation.isRead()
+                ? hasItems(operation.value())
+                : command instanceof Command.CompareAndSet;
+    }
+
+    private static boolean hasItems(Value value) {
+        return value instanceof Value.Siblings siblings
+                ? hasItems(siblings.values().get(0))
+                : value instanceof Value.Items || value instanceof Value.Listing;
     }
 
     Operations rows() {
@@ -71,6 +96,9 @@ final class OperationRows {
                 returned.numbers(),
                 outcome.numbers(),
                 call.numbers(),
+                brief.numbers(),
+                argument.numbers(),
+                many.numbers(),
                 result.numbers(),
                 key.numbers(),
                 servedBy.numbers(),

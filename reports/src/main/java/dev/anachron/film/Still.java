@@ -33,10 +33,10 @@ public record Still(
         SortedMap<String, SortedMap<NodeId, Held>> objects) {
 
     /** The entry at a position of a log. */
-    public record Entry(long term, String text) {}
+    public record Entry(long term, EntryLabel label) {}
 
-    /** The versions of an object, separated by spaces, and their values; both empty for none. */
-    public record Held(String versions, String value) {}
+    /** The versions of an object, and their values as a text; both empty for none. */
+    public record Held(HeldVersions versions, String value) {}
 
     /**
      * The states at several moments, which must be in the order of time, from one pass over the
@@ -47,7 +47,7 @@ public record Still(
         WordTable words = new WordTable();
         Interior interior = new Inside(node -> number(node, parties))
                 .of(run, moments.stream().map(at -> new Window(at, at, 0, 0)).toList(), words);
-        Album album = new Album(interior, parties, words.words());
+        Album album = new Album(interior, parties, words, words.words());
         return moments.stream().map(album::at).toList();
     }
 
@@ -86,7 +86,8 @@ public record Still(
     }
 
     /** The data for all moments, recorded in one pass. */
-    private record Album(Interior interior, List<NodeId> parties, List<String> words) {
+    private record Album(
+            Interior interior, List<NodeId> parties, WordTable sources, List<String> words) {
         Still at(long atNanos) {
             Map<NodeId, Map<String, String>> fields = new LinkedHashMap<>();
             for (Steps steps : interior.states()) {
@@ -129,15 +130,19 @@ public record Still(
                 if (term < 0) {
                     entries.remove(slot);
                 } else {
-                    entries.put(slot, new Entry(term, word(log.entry().get(row))));
+                    entries.put(
+                            slot,
+                            new Entry(
+                                    term, sources.source(log.entry().get(row), EntryLabel.class)));
                 }
             }
             return entries;
         }
 
         private Held held(Holding holding, long atNanos) {
+            long versions = holding.version().get(atNanos, holding.at());
             return new Held(
-                    word(holding.version().get(atNanos, holding.at())),
+                    versions < 0 ? HeldVersions.NONE : sources.source(versions, HeldVersions.class),
                     word(holding.value().get(atNanos, holding.at())));
         }
 

@@ -1,12 +1,13 @@
 package dev.anachron.film;
 
+import dev.anachron.base.Described;
 import dev.anachron.base.SimTime;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The steps of one value: those within the windows, and the last one before each window. A value is
- * a number, a text or nothing. Only texts of recorded steps get into the table of words.
+ * a number, a text, a described object or nothing. Only texts of recorded steps get into the table of words.
  */
 final class Track {
     private final Shots shots;
@@ -67,6 +68,9 @@ final class Track {
     private long number(@Nullable Object value) {
         if (value instanceof String word) {
             return words.number(word);
+        }
+        if (value instanceof Described source) {
+            return words.number(source);
         }
         return value instanceof Long number ? number : WordTable.NONE;
     }

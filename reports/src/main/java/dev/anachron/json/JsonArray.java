@@ -34,18 +34,9 @@ public final class JsonArray implements JsonValue {
     }
 
     @Override
-    public void write(StringBuilder out, String lineEnd) {
-        if (values.isEmpty()) {
-            out.append("[ ]");
-            return;
-        }
-        String inner = lineEnd + "  ";
-        String between = "[";
-        for (JsonValue value : values) {
-            out.append(between).append(inner);
-            value.write(out, inner);
-            between = ",";
-        }
-        out.append(lineEnd).append(']');
+    public void write(JsonWriter out) {
+        out.beginArray();
+        values.forEach(value -> value.write(out));
+        out.endArray();
     }
 }

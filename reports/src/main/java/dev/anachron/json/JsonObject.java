@@ -9,25 +9,26 @@ import org.jspecify.annotations.Nullable;
 public final class JsonObject implements JsonValue {
     private final Map<String, JsonValue> values = new LinkedHashMap<>();
 
-    public void put(String key, String value) {
-        set(key, JsonValue.of(value));
+    public JsonObject put(String key, @Nullable String value) {
+        return set(key, JsonValue.of(value));
     }
 
-    public void put(String key, long value) {
-        set(key, JsonValue.of(value));
+    public JsonObject put(String key, long value) {
+        return set(key, JsonValue.of(value));
     }
 
-    public void put(String key, boolean value) {
-        set(key, JsonValue.of(value));
+    public JsonObject put(String key, boolean value) {
+        return set(key, JsonValue.of(value));
     }
 
     /** The number with all its digits; null when there is none. */
-    public void put(String key, @Nullable BigDecimal value) {
-        set(key, JsonValue.of(value));
+    public JsonObject put(String key, @Nullable BigDecimal value) {
+        return set(key, JsonValue.of(value));
     }
 
-    public void set(String key, JsonValue value) {
+    public JsonObject set(String key, JsonValue value) {
         values.put(key, value);
+        return this;
     }
 
     /** Adds an empty object and returns it. */
@@ -49,20 +50,9 @@ public final class JsonObject implements JsonValue {
     }
 
     @Override
-    public void write(StringBuilder out, String lineEnd) {
-        if (values.isEmpty()) {
-            out.append("{ }");
-            return;
-        }
-        String inner = lineEnd + "  ";
-        String between = "{";
-        for (Map.Entry<String, JsonValue> entry : values.entrySet()) {
-            out.append(between).append(inner);
-            JsonText.quote(entry.getKey(), out);
-            out.append(" : ");
-            entry.getValue().write(out, inner);
-            between = ",";
-        }
-        out.append(lineEnd).append('}');
+    public void write(JsonWriter out) {
+        out.beginObject();
+        values.forEach((key, value) -> value.write(out.name(key)));
+        out.endObject();
     }
 }

@@ -5,36 +5,43 @@ import org.jspecify.annotations.Nullable;
 
 /** A value of JSON. */
 public interface JsonValue {
-    JsonValue NULL = (out, lineEnd) -> out.append("null");
+    JsonValue NULL = JsonWriter::nullValue;
 
-    /**
-     * Appends the value.
-     *
-     * @param lineEnd a line end and the indentation of the line in which the value begins
-     */
-    void write(StringBuilder out, String lineEnd);
+    void write(JsonWriter out);
 
     /** Indented, for people; ends with a line end. */
     default String pretty() {
-        StringBuilder out = new StringBuilder();
-        write(out, "\n");
-        return out.append('\n').toString();
+        JsonWriter out = JsonWriter.indented();
+        write(out);
+        return out.text() + '\n';
     }
 
-    static JsonValue of(String text) {
-        return (out, lineEnd) -> JsonText.quote(text, out);
+    /** On one line, without a line end. */
+    default String line() {
+        JsonWriter out = JsonWriter.compact();
+        write(out);
+        return out.text();
+    }
+
+    static JsonValue of(@Nullable String text) {
+        return out -> out.value(text);
     }
 
     static JsonValue of(long number) {
-        return (out, lineEnd) -> out.append(number);
+        return out -> out.value(number);
     }
 
     static JsonValue of(boolean truth) {
-        return (out, lineEnd) -> out.append(truth);
+        return out -> out.value(truth);
     }
 
     /** The number with all its digits; null when there is none. */
     static JsonValue of(@Nullable BigDecimal number) {
-        return number == null ? NULL : (out, lineEnd) -> out.append(number.toPlainString());
+        return number == null ? NULL : raw(number.toPlainString());
+    }
+
+    /** A value whose text is JSON already. */
+    static JsonValue raw(String json) {
+        return out -> out.raw(json);
     }
 }

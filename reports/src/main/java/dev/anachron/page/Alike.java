@@ -10,7 +10,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
-import dev.anachron.check.why.Unanswered;
+import dev.anachron.check.measure.Waits;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
 import dev.anachron.scene.Plot.Kind;
@@ -92,7 +92,7 @@ final class Alike {
         if (focus.finding().checker().equals(DURABILITY)) {
             return Kind.LOST;
         }
-        if (Unanswered.isAbout(focus.finding().checker())) {
+        if (Waits.isAbout(focus.finding().checker())) {
             return Kind.WAITED;
         }
         if (wrong.command() instanceof Command.Transaction) {

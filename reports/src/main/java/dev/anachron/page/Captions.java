@@ -2,6 +2,7 @@ package dev.anachron.page;
 
 import dev.anachron.diagram.TimeSpan;
 import dev.anachron.page.VariantView.Caption;
+import dev.anachron.page.VariantView.Parties;
 import dev.anachron.page.VariantView.Step;
 import dev.anachron.page.VariantView.Why;
 import dev.anachron.report.Judged;
@@ -17,7 +18,12 @@ final class Captions {
     /** The story with the notes between its steps; the notes alone if there is no story. */
     static Why among(Why why, Judged judged) {
         List<Told> story = why.steps().stream()
-                .map(step -> new Told(step.atNanos(), step.operation(), "", step.text()))
+                .map(step -> new Told(
+                        step.atNanos(),
+                        step.operation(),
+                        "",
+                        step.text(),
+                        step.parties().ids()))
                 .toList();
         return new Why(
                 why.title().isEmpty() ? "Step by step" : why.title(),
@@ -31,6 +37,7 @@ final class Captions {
                 told.atNanos(),
                 told.operation(),
                 new Caption(told.caption()),
-                told.result());
+                told.result(),
+                Parties.of(told.parties()));
     }
 }

@@ -33,23 +33,19 @@ public final class Direction {
     static Cues cues(
             Judged judged, @Nullable Focus focus, VariantView.Why why, VariantView.Scene scene) {
         List<Sentence> story = why.steps().stream()
-                .map(step -> new Sentence(step.atNanos(), step.operation(), step.whole()))
+                .map(step -> new Sentence(
+                        step.atNanos(),
+                        step.operation(),
+                        step.whole(),
+                        step.parties().names()))
                 .toList();
         return new Cues(
                 scene.anchor(),
                 story,
                 marks(judged, focus),
                 violations(judged),
-                again(judged, scene),
+                new Again(scene.scenario(), scene.command(), judged.variant().changes()),
                 scene.events());
-    }
-
-    /**
-     * The selection of variants is left out, since a command for another run selects them itself.
-     */
-    private static Again again(Judged judged, VariantView.Scene scene) {
-        String command = scene.command().replaceAll(" --variant ('[^']*'|\\S+)", "");
-        return new Again(scene.scenario(), command, judged.variant().changes());
     }
 
     private static SortedMap<Integer, Integer> marks(Judged judged, @Nullable Focus focus) {

@@ -217,19 +217,14 @@ record Focus(
             Operation wrong = focus.wrong();
             stale.add(wrong.id());
             Operation missed = focus.missed();
-            labels.put(wrong.id(), label(wrong) + (missed == null ? "" : ": old"));
+            labels.put(wrong.id(), wrong.textWithoutClient() + (missed == null ? "" : ": old"));
             if (missed != null) {
                 if (!missed.client().equals(wrong.client())) { // labels in one lane would collide
-                    labels.put(missed.id(), label(missed) + ": missed");
+                    labels.put(missed.id(), missed.textWithoutClient() + ": missed");
                 }
                 arrow = new Highlights.Arrow(missed.id(), wrong.id());
             }
         }
         return new Highlights(stale, labels, arrow);
-    }
-
-    /** {@code read x → 3}. The lane already shows the client. */
-    private static String label(Operation operation) {
-        return operation.text().substring(operation.client().name().length() + 1);
     }
 }

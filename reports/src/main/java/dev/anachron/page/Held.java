@@ -1,5 +1,9 @@
 package dev.anachron.page;
 
+import dev.anachron.page.VariantView.Parties;
+import dev.anachron.explain.Narrator;
+import dev.anachron.explain.Explanation;
+import dev.anachron.explain.Path;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
@@ -52,16 +56,16 @@ final class Held {
         return new Held(judged, reference).why(promise, mark);
     }
 
-    private Why why(String asked, Mark mark) {
-        Finding kept = Stream.concat(
-                        reference == null
-                                ? Stream.empty()
-                                : Stream.of(reference.finding().checker()),
-                        Stream.of(asked))
+    /** The promise that the story is about: the one that another variant broke, or else the scenario's. */
+    static Optional<Finding> kept(Judged judged, @Nullable Reference reference, String asked) {
+        return Stream.concat(Stream.ofNullable(reference).map(other -> other.finding().checker()), Stream.of(asked))
                 .flatMap(name -> Findings.named(judged, name).stream())
                 .filter(finding -> finding.verdict().status() == Status.VALID)
-                .findFirst()
-                .orElse(null);
+                .findFirst();
+    }
+
+    private Why why(String asked, Mark mark) {
+Finding kept = kept(judged, reference, asked).orElse(null);
         if (kept == null) {
             return Why.NONE;
         }
@@ -185,12 +189,11 @@ final class Held {
             tell(
                     read,
                     what + ", and " + read.servedBy() + " answered" + how + ": "
-                            + read.value().text() + ".");
+                            + read.value().text() + "." + reason(read));
         } else {
             tell(
                     read,
-                    what + " and waited in vain " + waited(read)
-                            + ": rather no answer than one that may be wrong.");
+                    what + " and waited in vain " + waited(read) + ": rather no answer than one that may be wrong." + reason(read));
         }
     }
 
@@ -218,7 +221,21 @@ final class Held {
                                 " and waited in vain " + waited(change)
                                         + ". It was not told that it had been done.";
                         }
-                        + there);
+                        + reason(change) + there);
+    }
+
+    /** What an operation had to wait for; empty if the trace shows nothing. */
+    private String reason(Operation operation) {
+        return reasons(Explanation.ofWait(operation, judged.dossier()));
+    }
+
+    /** What kept the nodes from acting in a stretch of time; empty if they did not say. */
+    private String reason(long fromNanos, long toNanos) {
+        return reasons(Explanation.restraints(judged.dossier(), fromNanos, toNanos));
+    }
+
+    private String reasons(List<Path> paths) {
+        return paths.isEmpty() ? "" : paths.stream().map(new Narrator(judged.dossier())::clause).collect(Collectors.joining("; ", " Meanwhile ", "."));
     }
 
     private static String waited(Operation operation) {
@@ -232,7 +249,7 @@ final class Held {
                 TimeSpan.seconds(operation.invokedNanos()),
                 operation.invokedNanos(),
                 operation.id(),
-                text));
+                VariantView.Caption.NONE, text, Parties.of(Stream.concat(Stream.of(operation.client()), Stream.ofNullable(operation.servedBy())).toList())));
     }
 
     private void tell(long atNanos, String text) {
@@ -281,11 +298,11 @@ final class Held {
                     .filter(nanos -> nanos >= begin.atNanos())
                     .findFirst()
                     .orElse(run.simulatedNanos());
-            String sentence = begin.deed().sentence();
+            String sentence = begin.description().sentence();
             tell(
                     begin.atNanos(),
                     (sentence.isEmpty() ? "A fault began: " + begin.what() + "." : sentence)
-                            + meanwhile(begin.atNanos(), end));
+                            + reason(begin.atNanos(), end) + meanwhile(begin.atNanos(), end));
         });
     }
 

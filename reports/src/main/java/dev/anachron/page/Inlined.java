@@ -50,6 +50,7 @@ public record Inlined(String style, String script, String engine, String policy)
             "page",
             "shell",
             "engine",
+            "legacy",
             "film",
             "stage",
             "strip",

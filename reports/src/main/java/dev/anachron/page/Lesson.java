@@ -58,21 +58,21 @@ public record Lesson(List<Question> questions) {
      * The author's questions, if the variant met its expectations; otherwise one about the decisive
      * moment.
      */
-    static Lesson of(Judged judged, @Nullable Focus focus, Why why, Told told) {
+    static Lesson of(Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept, Told told) {
         boolean written = judged.variant().changes().isEmpty();
         String name = written ? "" : judged.variant().name();
         List<Question> own = told.questions().stream()
                 .filter(question -> question.variant().equals(name) && Spoken.bearsOut(judged))
-                .map(question -> own(question, judged, focus, why))
+                .map(question -> own(question, judged, focus, why, kept))
                 .toList();
         return own.isEmpty()
-                ? new Lesson(decisive(judged, focus, why).stream().toList())
+                ? new Lesson(decisive(judged, focus, why, kept).stream().toList())
                 : new Lesson(own);
     }
 
     private static Question own(
-            Told.Question question, Judged judged, @Nullable Focus focus, Why why) {
-        Optional<Question> decisive = decisive(judged, focus, why);
+            Told.Question question, Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept) {
+        Optional<Question> decisive = decisive(judged, focus, why, kept);
         long stop = question.atNanos() >= 0
                 ? question.atNanos()
                 : decisive.map(Question::stopNanos).orElse(0L);
@@ -93,13 +93,13 @@ public record Lesson(List<Question> questions) {
                 stopNanos + 1, Math.min(judged.run().simulatedNanos(), stopNanos + LONGEST_NANOS));
     }
 
-    private static Optional<Question> decisive(Judged judged, @Nullable Focus focus, Why why) {
+    private static Optional<Question> decisive(Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept) {
         if (focus != null) {
             return Optional.of(broken(judged, focus, why));
         }
         return why.steps().stream()
                 .findFirst()
-                .map(step -> held(judged, step, why))
+                .map(step -> held(judged, step, why, kept))
                 .or(() -> quiet(judged));
     }
 
@@ -192,14 +192,13 @@ public record Lesson(List<Question> questions) {
     }
 
     /** A question about a run without an error. */
-    private static Question held(Judged judged, Step step, Why why) {
+    private static Question held(Judged judged, Step step, Why why, @Nullable Finding kept) {
         if (step.operation() < 0) {
-            String promise = why.heading().substring(0, why.heading().indexOf(':'));
             return new Question(
                     step.atNanos(),
                     end(judged, step.atNanos()),
                     -1,
-                    Findings.named(judged, promise).map(Lesson::promise).orElse(""),
+                    kept == null ? "" : promise(kept),
                     CHOICES,
                     YES,
                     why.heading(),

@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
@@ -182,7 +183,7 @@ public record Mark(String value, String what, String but, String style) {
             default ->
                 value == Math.rint(value)
                         ? Texts.quantity(value, measured.unit())
-                        : Texts.fixed(value, 1);
+                        : Digits.fixed(value, 1);
         };
     }
 

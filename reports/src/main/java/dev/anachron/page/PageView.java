@@ -130,7 +130,7 @@ public record PageView(
                     VariantView.Scene scene = new VariantView.Scene(
                             index + 1,
                             report.scenario().name(),
-                            report.command(),
+                            report.commandOfAll(),
                             events,
                             report.scenario().told(),
                             saved);

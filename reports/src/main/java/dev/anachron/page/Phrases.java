@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import java.util.List;
 import java.util.Map;
 
 /** Short names of measures and promises for headings. */
@@ -16,6 +17,18 @@ final class Phrases {
             fault("double-claims", "taken twice", "taken twice", ""),
             fault("empty-reads", "empty answer", "empty answers", ""),
             fault("belated-writes", "write that came late", "writes that came late", ""));
+
+    /** Errors that break no promise, but come about as lost writes do. */
+    private static final List<String> LOSSES = List.of("lost-additions", "lost-items");
+
+    /** The words of {@link #NUMBERS} after a 1, if they differ. */
+    private static final Map<String, String> SINGULAR = Map.of(
+            "elections", "election won",
+            "refused-writes", "write refused",
+            "woken-at-once", "client woken at once",
+            "messages-per-operation", "message per operation",
+            "siblings.max", "value in one answer",
+            "staleness.versions.max", "version behind at most");
 
     /** Numbers that are neither good nor bad in themselves. */
     private static final Map<String, String> NUMBERS = Map.ofEntries(
@@ -141,15 +154,13 @@ final class Phrases {
      */
     static String toldBy(String subject) {
         String promise = promiseOf(subject);
-        return promise.isEmpty() && subject.startsWith("lost-")
-                ? "durability"
-                : promise.isEmpty() ? subject : promise;
+        return LOSSES.contains(subject) ? "durability" : promise.isEmpty() ? subject : promise;
     }
 
     /** The text after the number: {@code elections won}, or {@code election won} after a 1. */
     static String after(String measure, double value) {
         String words = after(measure);
-        return value == 1 ? words.replaceFirst("^(\\w+)s ", "$1 ") : words;
+        return value == 1 ? SINGULAR.getOrDefault(measure, words) : words;
     }
 
     private static String after(String measure) {

@@ -192,13 +192,12 @@ public final class Pictured {
         for (int i = 0; i < evidence.size(); i++) {
             String wrong = i == evidence.size() - 1 ? cry : "";
             Evidence one = evidence.get(i);
-            int colon = one.text().indexOf(": ");
+
             if (one.noted() != null) {
                 feats.add(feat(one.noted(), wrong));
-            } else if (colon > 0) {
-                String node = one.text().substring(0, colon);
-                String does = one.text().substring(colon + 2);
-                feats.add(new Feat(one.atNanos(), node, node + " " + does, "", wrong));
+            } else if (one.operation() < 0 && !one.parties().isEmpty()) {
+                feats.add(new Feat(
+                        one.atNanos(), one.parties().get(0).name(), one.text(), "", wrong));
             }
         }
         return feats;
@@ -206,12 +205,11 @@ public final class Pictured {
 
     private static Feat feat(Noted noted, String cry) {
         Fact fact = noted.fact();
-        String state = "";
+        String decided = "";
         String does = fact.text();
         if (fact instanceof Fact.Chosen chosen) {
-            String value = text(chosen.command(), chosen.value());
-            does = "decides: " + value;
-            state = "decided " + value;
+            decided = text(chosen.command(), chosen.value());
+            does = "decides: " + decided;
         } else if (fact instanceof Fact.Apply applied) {
             does = "executes " + text(applied.command(), applied.content());
         } else if (fact instanceof Fact.Role role && role.leads()) {
@@ -222,7 +220,7 @@ public final class Pictured {
             does = "sees /" + informed.path() + ": " + Value.brief(informed.seen());
         }
         String node = noted.node().name();
-        return new Feat(noted.atNanos(), node, node + " " + does, state, cry);
+        return new Feat(noted.atNanos(), node, node + " " + does, decided, cry);
     }
 
     private static String text(@Nullable Command command, Described otherwise) {

@@ -203,7 +203,7 @@ public record SideBySideView(
 
     /** Marks the first difference between this run and the compared one in charts over time. */
     private static Figure marked(Figure figure, String column, List<Parting> partings) {
-        if (!figure.x().label().equals("time")) {
+        if (!figure.x().isTime()) {
             return figure;
         }
         List<Figure.Guide> guides = partings.stream()

@@ -3,7 +3,6 @@ package dev.anachron.page;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
-import dev.anachron.figure.Decimals;
 import dev.anachron.sweep.Paired;
 import dev.anachron.sweep.Share;
 import dev.anachron.sweep.Spread;
@@ -107,7 +106,7 @@ public record SweepView(
         List<Numbers> all = numbers(summary.tallies());
         Set<String> expected = summary.tallies().stream()
                 .flatMap(tally -> tally.cell().expectations().stream())
-                .map(one -> subject(one.text()))
+                .map(one -> one.written().subject())
                 .collect(Collectors.toSet());
         return new SweepView(
                 summary,
@@ -118,10 +117,6 @@ public record SweepView(
                 all.stream().filter(one -> !asked(one, expected)).toList(),
                 summary.pairs().stream().map(SweepView::beside).toList(),
                 summary.tallies().stream().flatMap(SweepView::failures).toList());
-    }
-
-    private static String subject(String expectation) {
-        return expectation.split(":", -1)[0];
     }
 
     private static boolean asked(Numbers numbers, Set<String> expected) {
@@ -200,7 +195,7 @@ public record SweepView(
     }
 
     private static String place(double share) {
-        return Decimals.text(Double.isNaN(share) ? 0 : share * WIDTH, 1);
+        return Digits.plain(Double.isNaN(share) ? 0 : share * WIDTH, 1);
     }
 
     private static Stream<Expectation> expectations(Tally tally) {

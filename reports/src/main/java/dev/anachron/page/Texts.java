@@ -2,7 +2,6 @@ package dev.anachron.page;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
-import dev.anachron.figure.Decimals;
 
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +27,7 @@ final class Texts {
     /** A length of time with few digits: {@code 3.9 s}, {@code 240 ms}. */
     static String span(long nanos) {
         if (nanos >= 999_500_000) {
-            return fixed(nanos / 1e9, 1) + " s";
+            return Digits.fixed(nanos / 1e9, 1) + " s";
         }
         return millis(SimTime.toMillis(nanos));
     }
@@ -52,12 +51,8 @@ final class Texts {
         }
         return (millis > 0 && millis < 0.05
                         ? Digits.text(millis, 1)
-                        : fixed(millis, millis < 99.95 ? 1 : 0))
+                        : Digits.fixed(millis, millis < 99.95 ? 1 : 0))
                 + " ms";
-    }
-
-    static String fixed(double number, int decimals) {
-        return String.format(Locale.ROOT, "%." + decimals + "f", number);
     }
 
     /** A whole number without decimals, a fraction of one with four, others with two. */
@@ -67,7 +62,7 @@ final class Texts {
         }
         int decimals = Math.abs(number) < 1 ? 4 : 2;
         String shortest = Digits.text(number, decimals);
-        String padded = fixed(number, decimals);
+        String padded = Digits.fixed(number, decimals);
         return padded.startsWith(shortest) && shortest.indexOf('.') > 0 ? padded : shortest;
     }
 
@@ -83,7 +78,7 @@ final class Texts {
         if (share > 0 && percent < 0.1) {
             return "< 0.1 %";
         }
-        return fixed(percent, share == 1 ? 0 : 1) + " %";
+        return Digits.fixed(percent, share == 1 ? 0 : 1) + " %";
     }
 
     /** A number with its unit, for tables of measures. */
@@ -93,10 +88,8 @@ final class Texts {
         }
         if (unit.equals("ms")) {
             return value >= 1000
-                    ? fixed(value / 1000, 2) + " s"
-                    : value > 0 && value < FEW_MILLIS
-                            ? Decimals.brief(value) + " ms"
-                            : millis(value);
+                    ? Digits.fixed(value / 1000, 2) + " s"
+                    : value > 0 && value < FEW_MILLIS ? Digits.brief(value) + " ms" : millis(value);
         }
         return unit.isEmpty() ? number(value) : number(value) + " " + unit;
     }

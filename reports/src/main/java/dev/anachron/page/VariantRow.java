@@ -4,6 +4,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.scenario.Expectation.Written;
 
 import java.util.List;
 
@@ -38,10 +39,16 @@ public record VariantRow(
      *
      * @param idle whether it was met only because nothing tested it
      */
-    public record Expected(boolean met, Badge badge, String text, String measured, boolean idle) {
+    public record Expected(
+            boolean met, Badge badge, Written written, String measured, boolean idle) {
+        /** The line in the scenario. */
+        public String text() {
+            return written.text();
+        }
+
         /** The demand without its subject. */
         public String demand() {
-            return text.substring(text.indexOf(": ") + 2);
+            return written.demand();
         }
     }
 
@@ -173,7 +180,7 @@ public record VariantRow(
         return new Expected(
                 met.met(),
                 Badge.met(met.met()),
-                met.expectation().text(),
+                met.expectation().written(),
                 met.measured(),
                 judged.idle(met));
     }

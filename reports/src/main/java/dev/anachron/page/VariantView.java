@@ -1,10 +1,11 @@
 package dev.anachron.page;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
 import dev.anachron.chart.Chart;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.why.Unanswered;
+import dev.anachron.check.measure.Waits;
 import dev.anachron.diagram.Highlights;
 import dev.anachron.diagram.OperationTimeline;
 import dev.anachron.diagram.TimeSpan;
@@ -12,6 +13,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.figure.Figure;
 import dev.anachron.film.Camera;
 import dev.anachron.film.Film;
+import dev.anachron.film.Recording;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -95,10 +97,11 @@ public record VariantView(
      * @param caption the author's note
      * @param text the rest of the sentence; may be empty if there is a caption
      */
-    public record Step(String at, long atNanos, int operation, Caption caption, String text) {
-        /** One without a caption. */
+    public record Step(
+            String at, long atNanos, int operation, Caption caption, String text, Parties parties) {
+        /** One without a caption or parties. */
         Step(String at, long atNanos, int operation, String text) {
-            this(at, atNanos, operation, Caption.NONE, text);
+            this(at, atNanos, operation, Caption.NONE, text, Parties.NONE);
         }
 
         /** The note and the text. */
@@ -106,6 +109,19 @@ public record VariantView(
             return caption.text().isEmpty() || text.isEmpty()
                     ? caption.text() + text
                     : caption.text() + " " + text;
+        }
+    }
+
+    /** The nodes and clients that a step is about, the one that acted first. */
+    public record Parties(List<String> names) {
+        public static final Parties NONE = new Parties(List.of());
+
+        static Parties of(List<NodeId> parties) {
+            return new Parties(parties.stream().map(NodeId::name).toList());
+        }
+
+        List<NodeId> ids() {
+            return names.stream().map(NodeId::new).toList();
         }
     }
 
@@ -195,7 +211,7 @@ public record VariantView(
         Why why = Steps.captioned(judged)
                 ? Captions.among(told, judged)
                 : focus == null ? told : Before.with(judged, focus, told);
-        Film film = Camera.film(judged, Direction.cues(judged, focus, why, scene));
+        Recording recording = Camera.record(judged, Direction.cues(judged, focus, why, scene));
         return new VariantView(
                 VariantRow.of(judged, scene.anchor(), promise, mark),
                 story(judged),
@@ -210,9 +226,9 @@ public record VariantView(
                 verdicts(judged),
                 measures(judged),
                 judged.run().trace().hash(),
-                films.apply(film),
-                Glance.of(film, Focus.plot(judged, focus, told, subject, mark), mark.wrong()),
-                Lesson.of(judged, focus, told, scene.told()));
+                films.apply(recording.film()),
+                Glance.of(recording, Focus.plot(judged, focus, told, subject, mark), mark.wrong()),
+                Lesson.of(judged, focus, told, Held.kept(judged, reference, promise).orElse(null), scene.told()));
     }
 
     /**
@@ -220,7 +236,7 @@ public record VariantView(
      *
      * @param number from 1
      * @param scenario the scenario's name
-     * @param command the command that created the page
+     * @param command the command that runs all variants of the scenario
      * @param events the greatest number of events in its film
      * @param told the author's questions to readers
      * @param saved whether there will be a result folder, which has more pictures than the page
@@ -260,9 +276,9 @@ public record VariantView(
                 + history.count(Outcome.OK) + " ok, "
                 + history.count(Outcome.FAIL) + " failed, "
                 + history.count(Outcome.INFO) + " of unknown outcome"));
-        String placement = Placement.text(run);
+        String placement = Placement.text(run, "; shard ");
         if (!placement.isEmpty()) {
-            story.add("Shard " + placement.replace("; ", "; shard ") + ".");
+            story.add("Shard " + placement + ".");
         }
         if (!transactions) {
             story.add(reads(Answers.of(judged)));
@@ -315,7 +331,7 @@ public record VariantView(
         boolean counted = Phrases.counts(focus.finding().checker()); // its evidence is the story
         List<Evidence> steps = counted ? List.of() : judged.story(focus.finding());
         List<Evidence> told = steps.isEmpty() ? verdict.evidence() : steps;
-        boolean waited = Unanswered.isAbout(focus.finding().checker());
+        boolean waited = Waits.isAbout(focus.finding().checker());
         return new Why(
                 waited ? "What was waited for" : "Why it broke",
                 focus.finding().checker() + ": " + verdict.reason(),
@@ -324,7 +340,9 @@ public record VariantView(
                                 TimeSpan.seconds(s.atNanos()),
                                 s.atNanos(),
                                 s.operation(),
-                                Texts.closed(s.text())))
+                                Caption.NONE,
+                                Texts.closed(s.text()),
+                                Parties.of(s.parties())))
                         .toList());
     }
 
@@ -347,14 +365,14 @@ public record VariantView(
         TimeSpan span = focus != null
                 ? focus.span(run.simulatedNanos())
                 : reference == null ? null : reference.widened(0, run.simulatedNanos());
-        String overview = OperationTimeline.overview(run, highlights, span);
+        String overview = OperationTimeline.overview(judged, highlights, span);
         if (span == null || span.lengthNanos() == 0) {
             return new Timeline(overview, "", "");
         }
         String heading = focus != null
                 ? "The moment of the violation, " + span.text()
                 : "The same moment here, " + span.text();
-        return new Timeline(overview, heading, OperationTimeline.closeUp(run, highlights, span));
+        return new Timeline(overview, heading, OperationTimeline.closeUp(judged, highlights, span));
     }
 
     private static List<VerdictView> verdicts(Judged judged) {

@@ -1,7 +1,7 @@
 package dev.anachron.render;
 
+import dev.anachron.base.Digits;
 import dev.anachron.figure.Axis;
-import dev.anachron.figure.Decimals;
 import dev.anachron.figure.Figure;
 import dev.anachron.figure.Palette;
 import dev.anachron.figure.Series.Shape;
@@ -67,7 +67,7 @@ public final class Svg {
         Box plot = drawing.plot();
         return " data-time=\"" + number(plot.x()) + " " + number(plot.x() + plot.width()) + " "
                 + number(plot.y()) + " " + number(plot.bottom()) + " "
-                + Decimals.text(numbers.from(), 6) + " " + Decimals.text(numbers.to(), 6) + "\"";
+                + Digits.plain(numbers.from(), 6) + " " + Digits.plain(numbers.to(), 6) + "\"";
     }
 
     private void background(Box plot) {
@@ -216,7 +216,7 @@ public final class Svg {
     }
 
     private static String number(double value) {
-        return Decimals.text(value, 2);
+        return Digits.plain(value, 2);
     }
 
     private static String escaped(String words) {

@@ -1,7 +1,7 @@
 package dev.anachron.render;
 
+import dev.anachron.base.Digits;
 import dev.anachron.figure.Axis;
-import dev.anachron.figure.Decimals;
 import dev.anachron.figure.Scale;
 
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class Ticks {
             for (double value : values(numbers, most)) {
                 double fraction = numbers.fraction(value);
                 if (fraction >= -1e-9 && fraction <= 1 + 1e-9) {
-                    marks.add(new Mark(fraction, Decimals.text(value, 6)));
+                    marks.add(new Mark(fraction, Digits.plain(value, 6)));
                 }
             }
         }

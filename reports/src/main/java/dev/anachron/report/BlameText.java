@@ -5,7 +5,6 @@ import dev.anachron.report.Blame.Suspect;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -13,19 +12,6 @@ import java.util.stream.Collectors;
  * pages can link it.
  */
 public final class BlameText {
-    /** The names of faults that differ from the first word of their descriptions. */
-    private static final Map<String, String> NOUNS = Map.of(
-            "clock", "clock fault",
-            "disk", "disk fault",
-            "slow", "slowness",
-            "gc", "garbage collection",
-            "byzantine", "treason",
-            "undetected", "corruption",
-            "power", "power cut",
-            "rolling", "rolling restart",
-            "add", "new member",
-            "remove", "removal");
-
     private static final int NAMED_AT_MOST = 4;
 
     private final Blame blame;
@@ -162,15 +148,15 @@ public final class BlameText {
 
     private void severalWays() {
         say("There are " + blame.enough().size() + " ways to the violation, and each is enough: ");
-        sets(blame.enough(), "; and ");
+        sets(blame.enough(), "; ", "; and ");
         say(". It disappears without ");
-        sets(blame.without(), ", or without ");
+        sets(blame.without(), ", or without ", ", or without ");
         say(".");
     }
 
-    private void sets(List<List<Integer>> sets, String between) {
+    private void sets(List<List<Integer>> sets, String between, String last) {
         for (int i = 0; i < sets.size(); i++) {
-            say(i == 0 ? "" : i == sets.size() - 1 ? between : between.replace("and ", ""));
+            say(i == 0 ? "" : i == sets.size() - 1 ? last : between);
             names(sets.get(i), "and");
         }
     }
@@ -179,41 +165,69 @@ public final class BlameText {
         if (innocent.size() > NAMED_AT_MOST) {
             say(" The other " + innocent.size() + " faults have nothing to do with it.");
         } else if (!innocent.isEmpty()) {
-            int start = pieces.size();
             say(" ");
-            names(innocent, "and");
-            Piece first = pieces.get(start + 1);
-            pieces.set(
-                    start + 1,
-                    new Piece("T" + first.text().substring(1), first.fault(), -1, first.atNanos()));
+            names("The ", innocent, "and");
             say((innocent.size() == 1 ? " has" : " have") + " nothing to do with it.");
         }
     }
 
     private void names(List<Integer> suspects, String last) {
+        names("the ", suspects, last);
+    }
+
+    private void names(String first, List<Integer> suspects, String last) {
         for (int i = 0; i < suspects.size(); i++) {
             say(i == 0 ? "" : i == suspects.size() - 1 ? " " + last + " " : ", ");
             Suspect suspect = blame.suspects().get(suspects.get(i));
             pieces.add(new Piece(
-                    name(suspect), suspect.report(), -1, suspect.fault().atNanos()));
+                    (i == 0 ? first : "the ") + name(suspect),
+                    suspect.report(),
+                    -1,
+                    suspect.fault().atNanos()));
         }
     }
 
-    /** {@code the partition}; with its time if there are several. */
+    /** {@code partition}; with its time if there are several. */
     private String name(Suspect suspect) {
         if (suspect.report() == Suspect.NO_REPORT) {
-            return "the " + suspect.fault().what();
+            return suspect.fault().what();
         }
         String noun = noun(suspect);
         long alike =
                 blame.suspects().stream().filter(one -> noun(one).equals(noun)).count();
-        return "the " + noun
-                + (alike == 1 ? "" : " at " + SimTime.span(suspect.fault().atNanos()));
+        return noun + (alike == 1 ? "" : " at " + SimTime.span(suspect.fault().atNanos()));
     }
 
     private static String noun(Suspect suspect) {
-        String word = suspect.fault().what().split(" ", 2)[0];
-        return NOUNS.getOrDefault(word, word);
+        return switch (suspect.fault().type()) {
+            case PARTITION -> "partition";
+            case LOSS -> "loss";
+            case DELAY -> "delay";
+            case JAM -> "jam";
+            case HOLD -> "hold";
+            case REORDERING -> "reordering";
+            case DUPLICATION -> "duplication";
+            case CORRUPTION -> "corruption";
+            case BANDWIDTH -> "bandwidth";
+            case SPARING -> "sparing";
+            case CRASH -> "crash";
+            case POWER_CUT -> "power cut";
+            case RESTART -> "restart";
+            case ROLLING_RESTART -> "rolling restart";
+            case UPGRADE -> "upgrade";
+            case PAUSE -> "pause";
+            case GARBAGE_COLLECTION -> "garbage collection";
+            case SLOWNESS -> "slowness";
+            case FAILOVERS -> "failovers";
+            case TIMEOUT -> "timeout";
+            case DISK -> "disk fault";
+            case CLOCK -> "clock fault";
+            case BYZANTINE -> "treason";
+            case TRANSFER -> "transfer";
+            case MEMBERSHIP -> "new member";
+            case REMOVAL -> "removal";
+            case OTHER -> suspect.fault().what();
+        };
     }
 
     private void say(String text) {

@@ -30,13 +30,12 @@ public final class Effects {
         List<String> parts = new ArrayList<>();
         String verb = "";
         for (Action action : done) {
-            String text = (action.kind().writes() ? "" : "read ") + action.text();
-            int end = text.indexOf(' ');
-            if (text.substring(0, end).equals(verb)) {
-                parts.set(parts.size() - 1, parts.get(parts.size() - 1) + text.substring(end));
+            String text = " " + action.assignment().text();
+            if (action.kind().verb().equals(verb)) {
+                parts.set(parts.size() - 1, parts.get(parts.size() - 1) + text);
             } else {
-                parts.add(text);
-                verb = text.substring(0, end);
+                verb = action.kind().verb();
+                parts.add(verb + text);
             }
         }
         Statement condition = stoppedAt(asked, done);

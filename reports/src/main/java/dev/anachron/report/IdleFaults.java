@@ -1,13 +1,11 @@
 package dev.anachron.report;
 
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.fault.membership.Transfer;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
-import dev.anachron.spi.Fact;
-import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.ClusterTimeline;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -50,13 +48,9 @@ final class IdleFaults {
     private boolean isOfLeader(FaultReport fault) {
         return fault.planned() < planned.size()
                 && planned.get(fault.planned()).fault() instanceof Transfer
-                && run.trace()
-                        .of(Noted.class)
-                        .takeWhile(noted -> noted.atNanos() <= fault.atNanos())
-                        .filter(noted -> fault.parties().contains(noted.node()))
-                        .filter(noted -> noted.fact() instanceof Fact.Role)
-                        .reduce((one, later) -> later)
-                        .filter(noted -> Roles.leads(noted.fact()))
-                        .isPresent();
+                && new ClusterTimeline(run.trace())
+                        .leaderships().stream()
+                                .anyMatch(role -> role.contains(fault.atNanos())
+                                        && fault.parties().contains(role.began().node()));
     }
 }

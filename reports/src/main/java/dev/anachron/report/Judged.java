@@ -1,5 +1,10 @@
 package dev.anachron.report;
 
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Explanation;
+import dev.anachron.explain.Narrator;
+import dev.anachron.check.measure.Waits;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Checkers;
@@ -7,18 +12,10 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.clock.Letters;
-import dev.anachron.check.coordination.Chronicle;
 import dev.anachron.check.coordination.Wakings;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.check.measure.EmptyReads;
-import dev.anachron.check.txn.Interleaving;
 import dev.anachron.check.txn.IsolationChecker;
-import dev.anachron.check.why.Causes;
-import dev.anachron.check.why.Claim;
-import dev.anachron.check.why.EmptyAnswers;
-import dev.anachron.check.why.Explanation;
-import dev.anachron.check.why.Unanswered;
-import dev.anachron.check.why.Words;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.scenario.Drawn;
@@ -59,13 +56,12 @@ public record Judged(
         List<Met> expectations,
         @Nullable Blame blame,
         Odds odds,
-        Map<String, Needs> needs) {
+        Map<String, Causes> needs) {
     /** The promises whose violations clients can see. These always have a story. */
     private static final List<String> EXPLAINED =
             List.of("linearizable", "monotonic-reads", "durability", "mutual-exclusion");
 
     private static final String DURABILITY = "durability";
-    private static final String MUTUAL_EXCLUSION = "mutual-exclusion";
 
     /** A result without blame, odds and needs. */
     public Judged(
@@ -98,19 +94,6 @@ public record Judged(
         this(variant, run, dossier, findings, measures, expectations, blame, odds, Map.of());
     }
 
-    /**
-     * The faults and clocks that a violation needs.
-     *
-     * @param faults the numbers of faults in the scenario, from 0
-     * @param clocks the nodes whose clocks were wrong from the start
-     * @param alternatives whether each of them is enough by itself
-     */
-    public record Needs(List<Integer> faults, List<NodeId> clocks, boolean alternatives) {
-        public Needs {
-            faults = List.copyOf(faults);
-            clocks = List.copyOf(clocks);
-        }
-    }
 
     /**
      * The verdict of a checker.
@@ -162,7 +145,7 @@ public record Judged(
     }
 
     /** This result with the disturbances that each broken promise needs. */
-    public Judged with(Map<String, Needs> found) {
+    public Judged with(Map<String, Causes> found) {
         return new Judged(
                 variant, run, dossier, findings, measures, expectations, blame, odds, found);
     }
@@ -188,17 +171,22 @@ public record Judged(
                 .findFirst();
     }
 
-    /** Those of {@link #limits} that concern missing, late or empty answers to clients. */
+    /** Those of {@link #limits} with a story: missing, late or empty answers, and answers older than an expectation allows. */
     public List<Finding> unanswered() {
         return limits().stream()
-                .filter(finding -> isEmpty(finding)
-                        || (Unanswered.isAbout(finding.checker())
-                                && Unanswered.hasStory(finding.checker(), dossier)))
+                .filter(finding -> isEmpty(finding) || (isUnmet(finding) && !proof(finding).isEmpty())
+                        || (Waits.isAbout(finding.checker())
+                                && Waits.hasStory(finding.checker(), dossier)))
                 .toList();
     }
 
     private static boolean isEmpty(Finding finding) {
         return finding.checker().equals(EmptyReads.NAME);
+    }
+
+    /** Whether the variant expects the promise to hold. */
+    private boolean isUnmet(Finding finding) {
+        return expectations.stream().anyMatch(one -> !one.met() && one.expectation().subject().equals(finding.checker()));
     }
 
     /** Every finding with a story. */
@@ -213,84 +201,43 @@ public record Judged(
     public boolean explains(Finding finding) {
         return finding.verdict().status() == Verdict.Status.INVALID
                 && (EXPLAINED.contains(finding.checker())
-                        || expectsBroken(finding.checker())
+                        || expectsBroken(finding.checker()) || isUnmet(finding)
                         || IsolationChecker.judges(run.history()));
     }
 
     /** The causes of the finding, as far as they are known. */
     public Causes causes(Finding finding) {
-        Needs known = needs.get(finding.checker());
-        return known == null
-                ? Causes.unknown(run::hadEffect)
-                : new Causes(
-                        true,
-                        strike -> known.faults().contains(run.planned(strike)),
-                        known.clocks(),
-                        known.alternatives());
+        return needs.getOrDefault(finding.checker(), new Causes(List.of(), false, run::hadEffect, run::planned));
     }
 
     /** The greatest violation of the promise, if the story is about the first one. */
     public Optional<Verdict.Evidence> largest(Finding finding) {
-        return explains(finding) && !IsolationChecker.judges(run.history())
-                ? Explanation.largest(finding.verdict(), dossier)
-                        .map(claim -> new Verdict.Evidence(
-                                claim.operation(),
-                                claim.atNanos(),
-                                claim.text(new Words(Roles.era(run.trace())))))
+        return explains(finding)
+                ? Explanation.largest(finding.verdict(), dossier).map(new Narrator(dossier)::sentence)
                 : Optional.empty();
     }
 
     /** The story of the finding, step by step; empty if there is nothing to tell. */
     public List<Verdict.Evidence> story(Finding finding) {
-        if (IsolationChecker.judges(run.history())) {
-            return Interleaving.of(finding.verdict(), dossier);
-        }
-        if (isCoordinated(finding)) {
-            return Chronicle.of(dossier, finding.verdict());
-        }
-        if (!Unanswered.isAbout(finding.checker()) && !isEmpty(finding)) {
-            return Explanation.of(finding.verdict(), dossier, causes(finding));
-        }
-        Words words = new Words(Roles.era(run.trace()));
-        Set<String> told = new HashSet<>(); // two clients may have suffered from one fault
-        return claims(finding).stream()
-                .map(claim ->
-                        new Verdict.Evidence(claim.operation(), claim.atNanos(), claim.text(words)))
-                .filter(step -> told.add(step.atNanos() + " " + step.text()))
-                .toList();
+        return new Narrator(dossier).sentences(claims(finding));
     }
 
-    /** Whether it is about clients of a coordination service. */
-    private boolean isCoordinated(Finding finding) {
-        boolean about = finding.checker().equals(MUTUAL_EXCLUSION)
-                || Checkers.COORDINATION.stream()
-                        .anyMatch(checker -> checker.name().equals(finding.checker()));
-        return about && Wakings.possible(dossier);
-    }
 
     /**
      * What happened to the clients of a coordination service, or to the letters of logical clocks; empty for others, and
      * if this is already the story of a finding.
      */
     public List<Verdict.Evidence> chronicle() {
-        if (explained().stream().anyMatch(this::isCoordinated)) {
+        if (explained().stream().anyMatch(finding -> Explanation.isAboutSessions(finding.checker(), dossier))) {
             return List.of();
         }
         List<Verdict.Evidence> letters = Letters.of(dossier);
-        return letters.isEmpty() ? Chronicle.of(dossier) : letters;
+        return letters.isEmpty() ? new Narrator(dossier).sentences(Explanation.ofSessions(dossier)) : letters;
     }
 
     /** The story as data. */
     public List<Claim> claims(Finding finding) {
-        if (IsolationChecker.judges(run.history()) || isCoordinated(finding)) {
-            return List.of();
-        }
-        if (isEmpty(finding)) {
-            return EmptyAnswers.claims(dossier, causes(finding));
-        }
-        return Unanswered.isAbout(finding.checker())
-                ? Unanswered.claims(finding.checker(), dossier, causes(finding))
-                : Explanation.claims(finding.verdict(), dossier, causes(finding));
+        return Explanation.of(finding.checker(), finding.verdict(), dossier, causes(finding));
     }
 
     public boolean met() {
@@ -324,7 +271,7 @@ public record Judged(
     }
 
     /**
-     * The main violation: preferably one that the scenario expects, then an outage, then a
+     * The main violation: preferably one that breaks an expectation, then one that the scenario expects, then an outage, then a
      * violation of linearizability.
      */
     public Optional<Finding> mostTelling() {
@@ -332,8 +279,9 @@ public record Judged(
                 .filter(f -> f.verdict().status() == Verdict.Status.INVALID)
                 .filter(f -> !f.verdict().evidence().isEmpty());
         return Stream.concat(broken, limits().stream())
-                .min(Comparator.comparing((Finding f) -> !expectsBroken(f.checker()))
-                        .thenComparing(f -> !Unanswered.isAbout(f.checker()))
+                .min(Comparator.comparing((Finding f) -> !isUnmet(f))
+.thenComparing(f -> !expectsBroken(f.checker()))
+                        .thenComparing(f -> !Waits.isAbout(f.checker()))
                         .thenComparing(f -> !f.checker().equals("linearizable")));
     }
 

@@ -33,17 +33,16 @@ public final class Limits {
         if (measure == null) {
             return Optional.empty();
         }
-        String written = expectation.text().substring(subject.length() + 1).strip();
-        String comparison = written.replaceFirst("^sometimes\\s+", "");
+        String bound = expectation.written().bound();
         if (expectation.demand() instanceof Near near) {
-            return Optional.of(new Limit(measure, subject + " " + comparison, near::holds));
+            return Optional.of(new Limit(measure, subject + " " + bound, near::holds));
         }
         Compares demand = (Compares) expectation.demand();
         Relation relation = demand.relation();
         boolean asksForMore = relation == Relation.MORE || relation == Relation.AT_LEAST;
         boolean asksForTheWorse =
                 relation != Relation.EQUAL && asksForMore != measure.moreIsBetter();
-        String bound = comparison.replaceFirst("^[<>=]+\\s*", "");
+
         return Optional.of(
                 asksForTheWorse
                         ? new Limit(

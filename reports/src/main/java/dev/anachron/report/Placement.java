@@ -1,8 +1,10 @@
 package dev.anachron.report;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
+import dev.anachron.base.Statement;
 import dev.anachron.engine.Run;
 
 import java.util.List;
@@ -20,13 +22,17 @@ public final class Placement {
      * {@code a (n1 n2 n3) keeps x, y; b (n4 n5 n6) keeps z}; empty if the cluster is not divided.
      */
     public static String text(Run run) {
+        return text(run, "; ");
+    }
+
+    /** The same with other words between the shards. */
+    public static String text(Run run, String between) {
         Shards shards = run.trace().shards();
         if (!shards.divided()) {
             return "";
         }
-        // A transaction names several objects, perhaps of several shards.
-        List<String> objects = run.history().keys().stream()
-                .flatMap(key -> Stream.of(key.split(" ", -1)))
+        List<String> objects = run.history().operations().stream()
+                .flatMap(operation -> objects(operation.command()))
                 .distinct()
                 .sorted()
                 .toList();
@@ -37,9 +43,18 @@ public final class Placement {
                         objects.stream()
                                 .filter(object -> shards.of(object).equals(shard))
                                 .toList()))
-                .collect(Collectors.joining("; "));
+                .collect(Collectors.joining(between));
         int more = shards.all().size() - SHARDS_AT_MOST;
         return more > 0 ? first + "; and " + more + " more shards" : first;
+    }
+
+    /** A transaction names several objects, perhaps of several shards. */
+    private static Stream<String> objects(Command command) {
+        return command instanceof Command.Transaction transaction
+                ? transaction.statements().stream()
+                        .map(Statement::target)
+                        .filter(target -> !target.isEmpty())
+                : Stream.of(command.key());
     }
 
     private static String text(Shard shard, List<String> objects) {

@@ -11,10 +11,22 @@ import java.util.List;
  * @param seed the seed
  * @param version Anachron's version
  * @param command the command that repeats the report
+ * @param commandOfAll the same command without its selection of variants
  * @param variants the variants that ran; the first is the scenario without changes
  */
 public record Report(
-        Scenario scenario, long seed, String version, String command, List<Judged> variants) {
+        Scenario scenario,
+        long seed,
+        String version,
+        String command,
+        String commandOfAll,
+        List<Judged> variants) {
+    /** A report whose command selects no variants. */
+    public Report(
+            Scenario scenario, long seed, String version, String command, List<Judged> variants) {
+        this(scenario, seed, version, command, command, variants);
+    }
+
     public boolean met() {
         return variants.stream().allMatch(Judged::met);
     }

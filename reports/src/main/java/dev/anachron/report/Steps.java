@@ -32,8 +32,15 @@ public final class Steps {
      * @param operation the number of its operation; -1 if there is none
      * @param caption the author's note; may be empty
      * @param result the result of the operation; may be empty if there is a caption
+     * @param parties the nodes and clients that it is about
      */
-    public record Told(long atNanos, int operation, String caption, String result) {
+    public record Told(
+            long atNanos, int operation, String caption, String result, List<NodeId> parties) {
+        /** A step about no particular party. */
+        public Told(long atNanos, int operation, String caption, String result) {
+            this(atNanos, operation, caption, result, List.of());
+        }
+
         /** The note and the result. */
         public String text() {
             return caption.isEmpty() || result.isEmpty()
@@ -42,7 +49,7 @@ public final class Steps {
         }
 
         private Told withoutResult() {
-            return new Told(atNanos, operation, caption, "");
+            return new Told(atNanos, operation, caption, "", parties);
         }
     }
 
@@ -59,7 +66,8 @@ public final class Steps {
         boolean whole = setup.clients().stream().allMatch(client -> client.workload() == null);
         List<Told> steps = new ArrayList<>();
         judged.chronicle()
-                .forEach(step -> steps.add(new Told(step.atNanos(), -1, "", step.text())));
+                .forEach(step ->
+                        steps.add(new Told(step.atNanos(), -1, "", step.text(), step.parties())));
         if (captions.isEmpty() && (!whole || script.size() > MANY)) {
             return List.copyOf(steps);
         }
@@ -92,7 +100,7 @@ public final class Steps {
                 .collect(Collectors.toSet());
         List<Told> all = new ArrayList<>();
         for (Told step : of(judged)) {
-            if (story.contains(step)) {
+            if (story.stream().anyMatch(told -> told.atNanos() == step.atNanos() && told.text().equals(step.text()))) {
                 continue; // a fault may be part of both
             }
             if (!known.contains(step.operation())) {
@@ -175,7 +183,7 @@ public final class Steps {
     private static String answer(Operation operation) {
         Value value = operation.value();
         NodeId node = operation.servedBy();
-        String after = " after " + SimTime.length(operation.latencyNanos()) + ".";
+        String after = " after " + SimTime.length(operation.latencyNanos());
         if (operation.isRead()) {
             String who = node == null || node.equals(operation.client())
                     ? operation.client() + " showed "
@@ -187,17 +195,16 @@ public final class Steps {
             return (operation.command() instanceof Command.PutIfAbsent
                             ? "Refused, since there is a value already,"
                             : "Refused, since there is another value,")
-                    + after;
+                    + after + ".";
         }
         if (value instanceof Value.Grant grant) {
-            return "Granted with token " + grant.token() + after;
+            return "Granted with token " + grant.token() + after + ".";
         }
         if (operation.command() instanceof Command.Transaction transaction
                 && value instanceof Value.Actions did) {
-            return "Committed" + after.substring(0, after.length() - 1)
-                    + Effects.of(transaction.statements(), did.actions());
+            return "Committed" + after + Effects.of(transaction.statements(), did.actions());
         }
-        return "Done" + after;
+        return "Done" + after + ".";
     }
 
     /** With a full stop at its end. */

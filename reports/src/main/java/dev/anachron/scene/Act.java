@@ -1,5 +1,7 @@
 package dev.anachron.scene;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
 import dev.anachron.film.Film;
 import dev.anachron.scene.Reel.Deed;
 import dev.anachron.scene.Reel.Letter;
@@ -90,7 +92,7 @@ record Act(Plot plot, List<Deed> deeds, List<Letter> couriers, long until) {
                 .filter(one -> brought(one, at))
                 .filter(one -> reel.isClient(one.from()) || reel.isClient(one.to()))
                 .map(one -> reel.isClient(one.from()) ? one.from() : one.to())
-                .filter(client -> sentence.text().contains(reel.name(client)))
+                .filter(client -> sentence.parties().contains(reel.name(client)))
                 .findFirst()
                 .flatMap(client -> reel.deeds().stream()
                         .filter(one -> one.client() == client && one.meets(at, at))
@@ -130,7 +132,7 @@ record Act(Plot plot, List<Deed> deeds, List<Letter> couriers, long until) {
     private static Optional<Deed> twin(Reel reel, Deed late, Set<Deed> told) {
         Predicate<Deed> alike = one -> one.ok()
                 && one.client() != late.client()
-                && one.call().startsWith(late.verb())
+                && one.command().getClass() == late.command().getClass()
                 && one.key().equals(late.key())
                 && !one.argument().isEmpty()
                 && one.argument().equals(late.argument());
@@ -158,7 +160,7 @@ record Act(Plot plot, List<Deed> deeds, List<Letter> couriers, long until) {
                     .toList();
         }
         if (couriers.isEmpty() || lost.servedBy() < 0) {
-            return lost.verb().equals("add") ? toldTheSame(reel, lost) : List.of();
+            return lost.adds() ? toldTheSame(reel, lost) : List.of();
         }
         Letter last = couriers.get(couriers.size() - 1);
         long since = news.parted(lost.servedBy(), last.from(), lost.invokedNanos());
@@ -174,7 +176,7 @@ record Act(Plot plot, List<Deed> deeds, List<Letter> couriers, long until) {
     /** The next addition of another client that led to the same sum. */
     private static List<Deed> toldTheSame(Reel reel, Deed lost) {
         return reel.deeds().stream()
-                .filter(one -> one.ok() && one.verb().equals("add"))
+                .filter(one -> one.ok() && one.adds())
                 .filter(one -> one.key().equals(lost.key()) && one.client() != lost.client())
                 .filter(one -> one.result().equals(lost.result()))
                 .min(Comparator.comparing(
@@ -207,15 +209,22 @@ record Act(Plot plot, List<Deed> deeds, List<Letter> couriers, long until) {
      * The value of an object in short. Of a set, only the item of the story matters: {@code 601} or
      * {@code no 601}.
      */
-    String item(String value) {
+    String item(Reel.Held held) {
         return deeds.stream()
                 .filter(one -> one.id() == plot.wrong() || one.id() == plot.missed())
-                .filter(one -> one.verb().equals("insert") || one.verb().equals("remove"))
-                .map(Deed::argument)
+                .flatMap(one -> item(one.command()).stream())
                 .findFirst()
-                .filter(item -> !value.isEmpty())
-                .map(item -> value.contains(" " + item + " ") ? item : "no " + item)
-                .orElse(value);
+                .map(item -> (held.values().has(item) ? "" : "no ") + item.text())
+                .orElse(held.value());
+    }
+
+    private static Optional<Value> item(Command command) {
+        if (command instanceof Command.Insert insert) {
+            return Optional.of(insert.item());
+        }
+        return command instanceof Command.Remove remove
+                ? Optional.of(remove.item())
+                : Optional.empty();
     }
 
     /** The object of the story; empty for none. */

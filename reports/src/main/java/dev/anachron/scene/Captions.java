@@ -1,5 +1,7 @@
 package dev.anachron.scene;
 
+import dev.anachron.base.Action;
+import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.film.Interior;
 import dev.anachron.render.TextWidth;
@@ -12,32 +14,26 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes short captions for the panels. */
 record Captions(Reel reel, Act act) {
     private static final int LONGEST_VALUE = 14;
 
     /** Irregular verbs for sentences; others get an s. */
-    private static final Map<String, String> VERBS = Map.of(
-            "acquire",
-            "gets",
-            "release",
-            "gives back",
-            "cas",
-            "replaces",
-            "push",
-            "pushes",
-            "put-if-absent",
-            "takes");
+    private static final Map<Class<? extends Command>, String> VERBS = Map.of(
+            Command.Acquire.class, "gets",
+            Command.Release.class, "gives back",
+            Command.CompareAndSet.class, "replaces",
+            Command.PutIfAbsent.class, "takes");
 
     /** The operation of a client, and its result. */
     String of(Deed deed) {
         String who = reel.name(deed.client());
         String node = deed.servedBy() < 0 ? "" : reel.name(deed.servedBy());
         if (deed.refused()) {
-            return who + "’s " + deed.verb() + " is refused";
+            return who + "’s " + deed.command().function() + " is refused";
         }
         if (!deed.ok()) {
             return who + (deed.read() ? " gets no answer" : " is not told that it is done");
@@ -54,15 +50,20 @@ record Captions(Reel reel, Act act) {
             return node.isEmpty() ? who + " reads " + value : who + " asks " + node + ": " + value;
         }
         if (act.plot().kind() == Plot.Kind.TWICE) {
-            return who + " takes " + deed.key() + (node.isEmpty() ? "" : " at " + node);
+            return who + " takes " + deed.key();
         }
-        return who + " " + verb(deed) + " " + object(deed)
-                + (node.isEmpty() || deed.locks() ? "" : " at " + node);
+        return who + " " + verb(deed) + " " + object(deed);
+    }
+
+    /** The end of the caption of a change, such as {@code " at n1"}; empty for other operations. */
+    String place(Deed deed) {
+        boolean changed = deed.ok() && !deed.read() && !deed.isTransaction() && !deed.locks();
+        return changed && deed.servedBy() >= 0 ? " at " + reel.name(deed.servedBy()) : "";
     }
 
     /** The answer to a read. */
     static String found(Deed deed) {
-        boolean none = deed.result().isEmpty() || deed.result().equals(Value.NIL.text());
+        boolean none = deed.result().isEmpty() || deed.operation().value().equals(Value.NIL);
         return none ? "nothing" : brief(deed.result());
     }
 
@@ -74,40 +75,52 @@ record Captions(Reel reel, Act act) {
         }
         return deed.read()
                 ? who + " asks for " + deed.key()
-                : who + " asks to " + deed.verb() + " " + object(deed);
+                : who + " asks to " + deed.command().function() + " " + object(deed);
     }
 
-    /**
-     * What a transaction read and wrote, {@code sees x=1 y=1, writes y=0}, and the same shorter. Its result is
-     * {@code x=1 y=1 wrote y=0}.
-     */
+    /** What a transaction read and wrote, {@code sees x=1 y=1, writes y=0}, and the same shorter. */
     static List<String> seen(Deed deed) {
-        String[] parts = deed.result().split("(^| )wrote ", -1);
-        String read = parts[0].isEmpty() ? "" : "sees " + parts[0];
-        String written = Stream.of(parts).skip(1).collect(Collectors.joining(" "));
-        String writes = written.isEmpty() ? "" : "writes " + written;
-        String both = read + (read.isEmpty() || writes.isEmpty() ? "" : ", ") + writes;
+        List<Action> actions =
+                deed.operation().value() instanceof Value.Actions done ? done.actions() : List.of();
+        String read = assignments(actions, kind -> !kind.writes());
+        String written = assignments(actions, kind -> kind == Action.Kind.WRITE);
+        String appended = assignments(actions, kind -> kind == Action.Kind.APPEND);
+        String changes = joined(
+                written.isEmpty() ? "" : "writes " + written,
+                appended.isEmpty() ? "" : "appends " + appended);
+        String both = joined(read.isEmpty() ? "" : "sees " + read, changes);
         return both.isEmpty()
                 ? List.of("does nothing")
-                : List.of(both, writes.isEmpty() ? parts[0] : writes);
+                : List.of(both, changes.isEmpty() ? read : changes);
+    }
+
+    private static String assignments(List<Action> actions, Predicate<Action.Kind> wanted) {
+        return actions.stream()
+                .filter(action -> wanted.test(action.kind()))
+                .map(action -> action.assignment().text())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String joined(String first, String second) {
+        return first + (first.isEmpty() || second.isEmpty() ? "" : ", ") + second;
     }
 
     private static String verb(Deed deed) {
-        return VERBS.getOrDefault(deed.verb(), deed.verb() + "s");
+        return VERBS.getOrDefault(deed.command().getClass(), deed.command().function() + "s");
     }
 
     private static String object(Deed deed) {
-        boolean takes = deed.verb().equals("put-if-absent");
+
         return deed.locks()
                 ? "the lock"
-                : takes || deed.argument().isEmpty() ? deed.key() : brief(deed.argument());
+                : deed.takes() || deed.argument().isEmpty() ? deed.key() : brief(deed.argument());
     }
 
     /** The fate of a lost write. */
     static String lost(Reel reel, Act act, long atNanos) {
         return act.wrong()
                 .map(deed -> replaced(reel, act, deed, atNanos) + reel.name(deed.client()) + "’s "
-                        + (deed.verb().equals("add") ? "addition" : deed.verb()) + " is")
+                        + (deed.adds() ? "addition" : deed.command().function()) + " is")
                 .orElse("");
     }
 
@@ -127,7 +140,7 @@ record Captions(Reel reel, Act act) {
         if (!after.isEmpty() && !before.equals(after) && before.equals(News.value(deed))) {
             return brief(after) + " replaces " + brief(before) + ": ";
         }
-        boolean same = deed.verb().equals("add")
+        boolean same = deed.adds()
                 && act.deeds().stream()
                         .anyMatch(
                                 one -> one.id() != deed.id() && one.result().equals(deed.result()));

@@ -140,9 +140,7 @@ final class Course {
         Film.Fault found = null;
         for (Interior.Grip grip : reel.film().interior().grips()) {
             Film.Fault fault = reel.film().faults().get(grip.fault());
-            boolean splits =
-                    fault.what().startsWith("partition") && fault.what().contains("|");
-            if (splits && fault.atNanos() <= at && fault.untilNanos() >= at) {
+            if (fault.splits() && fault.atNanos() <= at && fault.untilNanos() >= at) {
                 found = fault;
             }
         }
@@ -289,7 +287,7 @@ final class Course {
     }
 
     private void drawStop(Film.Fault fault, double at) {
-        drawTape(fault, at, fault.what().startsWith("pause") ? "paused" : "down");
+        drawTape(fault, at, Faulty.state(fault));
     }
 
     private void drawTape(Film.Fault fault, double at, String label) {

@@ -98,7 +98,7 @@ final class Enlarged {
                 double from = fold.x(panel, fault.atNanos());
                 double to = fold.x(panel, fault.untilNanos());
                 tape(from, to, lanes.of(party));
-                String word = fault.what().startsWith("pause") ? "paused" : "down";
+                String word = Faulty.state(fault);
                 if (to - from > TextWidth.bold(word, FONT)) {
                     canvas.text("b halo", "middle", (from + to) / 2, lanes.of(party) - 8, word);
                 }
@@ -163,7 +163,7 @@ final class Enlarged {
             canvas.rect(
                     "has",
                     new SvgCanvas.Box(from, lanes.of(party) - half, to - from, 2 * half),
-                    deed.call());
+                    deed.command().text());
             boolean wrong = deed.id() == act.plot().wrong() && act.plot().kind() == Plot.Kind.MIXED;
             boolean waits = !one.has(deed.returnedNanos());
             List<String> words = waits
@@ -220,16 +220,16 @@ final class Enlarged {
     private State state(int party, List<Held> held, long fromNanos, long toNanos) {
         long at = fromNanos + (toNanos - fromNanos) / 2;
         Feat feat = act.plot().feats().stream()
-                .filter(one -> !one.state().isEmpty() && one.atNanos() <= at)
+                .filter(one -> !one.decided().isEmpty() && one.atNanos() <= at)
                 .filter(one -> one.node().equals(reel.name(party)))
                 .reduce((earlier, later) -> later)
                 .orElse(null);
         if (feat != null) {
-            return new State("has", feat.state(), false, feat);
+            return new State("has", feat.decided(), false, feat);
         }
         String value = held.stream()
                 .filter(one -> one.fromNanos() <= at && one.toNanos() > at)
-                .map(one -> act.item(one.value()))
+                .map(act::item)
                 .findFirst()
                 .orElse("");
         for (Film.Reign reign : reel.film().reigns()) {
@@ -327,7 +327,7 @@ final class Enlarged {
     private static List<String> texts(State state, String value, String late) {
         String style = state.style();
         if (state.feat() != null) {
-            return List.of(value, value.substring(value.indexOf(' ') + 1));
+            return List.of("decided " + value, value);
         }
         if (value.isEmpty()) {
             boolean lock = state.lock();

@@ -3,6 +3,7 @@ package dev.anachron.scene;
 import dev.anachron.diagram.SvgCanvas;
 import dev.anachron.diagram.TimeSpan;
 import dev.anachron.film.Film;
+import dev.anachron.film.Recording;
 import dev.anachron.render.TextWidth;
 import dev.anachron.scene.Reel.Deed;
 
@@ -56,15 +57,15 @@ public record Glance(String wide, String narrow, String bare, List<Caption> capt
      *
      * @param asked whether the scenario's question is about the error
      */
-    public static Glance of(Film film, Plot plot, boolean asked) {
-        Reel reel = new Reel(film);
+    public static Glance of(Recording recording, Plot plot, boolean asked) {
+        Reel reel = new Reel(recording);
         Act act = Act.of(reel, plot);
         if (plot.kind().ofWholeRun()) {
             Act none = new Act(Plot.GOOD, List.of(), List.of(), 0);
             return whole(reel, plot, bare(reel, none));
         }
         String bare = bare(reel, asked ? act : new Act(Plot.GOOD, act.deeds(), List.of(), 0));
-        if (act.isEmpty() && reel.deeds().isEmpty() && film.reigns().isEmpty()) {
+        if (act.isEmpty() && reel.deeds().isEmpty() && reel.film().reigns().isEmpty()) {
             return new Glance("", "", bare, List.of());
         }
         if (act.isEmpty()) {
@@ -235,11 +236,10 @@ public record Glance(String wide, String narrow, String bare, List<Caption> capt
         return panel.wrong().isEmpty() ? 0 : TextWidth.bold(panel.wrong(), BIG) + 9;
     }
 
-    /** Without the place if there is no room for it: the picture shows it. */
+    /** Without its end if there is no room for it: the picture shows it. */
     private static String shortened(Panel panel, double width) {
-        int where = panel.title().lastIndexOf(" at ");
-        boolean all = where < 0 || TextWidth.bold(panel.title(), BIG) <= width - cry(panel);
-        return all ? panel.title() : panel.title().substring(0, where);
+        String whole = panel.title() + panel.end();
+        return TextWidth.bold(whole, BIG) <= width - cry(panel) ? whole : panel.title();
     }
 
     /** Whether it needs one line only. */

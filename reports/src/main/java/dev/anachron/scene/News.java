@@ -1,5 +1,6 @@
 package dev.anachron.scene;
 
+import dev.anachron.base.Command;
 import dev.anachron.scene.Reel.Deed;
 import dev.anachron.scene.Reel.Fate;
 import dev.anachron.scene.Reel.Held;
@@ -69,13 +70,13 @@ record News(Reel reel, String key) {
         }
         String before = at(write.servedBy(), write.invokedNanos());
         boolean stays = before.equals(at(write.servedBy(), write.returnedNanos()));
-        boolean wins = write.verb().equals("write") && !before.equals(write.argument());
+        boolean wins = write.command() instanceof Command.Write && !before.equals(write.argument());
         return stays && wins ? before : "";
     }
 
     /** The value that a client wrote or read; empty for other operations. */
     static String value(Deed deed) {
-        return deed.read() || deed.argument().isEmpty() || deed.verb().equals("add")
+        return deed.read() || deed.argument().isEmpty() || deed.adds()
                 ? deed.result()
                 : deed.argument();
     }

@@ -45,21 +45,30 @@ final class Panels {
      * A stretch that must be visible as a whole.
      *
      * @param weight its importance; if there are too many, the least important ones are omitted
+     * @param place the end of the caption, such as {@code " at n1"}; often empty
      * @param who the clients of its transactions, which share a caption
      */
     private record Part(
-            long from, long to, int weight, String caption, String cry, List<String> who) {
+            long from,
+            long to,
+            int weight,
+            String caption,
+            String place,
+            String cry,
+            List<String> who) {
         Part(long from, long to, int weight, String caption, String cry) {
-            this(from, to, weight, caption, cry, List.of());
+            this(from, to, weight, caption, "", cry, List.of());
         }
 
         /** The picture itself shows the values of a transaction. */
         String title() {
             return who.isEmpty()
                     ? caption
-                    : who.size() == 1
-                            ? who.get(0) + "’s transaction"
-                            : String.join(" and ", who) + " at the same time";
+                    : who.size() == 1 ? who.get(0) + "’s transaction" : String.join(" and ", who);
+        }
+
+        String endOfTitle() {
+            return who.size() > 1 ? " at the same time" : place;
         }
 
         Part with(Part other) {
@@ -75,6 +84,7 @@ final class Panels {
                     Math.max(to, other.to),
                     Math.max(weight, other.weight),
                     both ? caption + "; " + other.caption : told.caption,
+                    told.place,
                     told.cry,
                     both ? Stream.concat(who.stream(), other.who.stream()).toList() : told.who);
         }
@@ -133,8 +143,9 @@ final class Panels {
                 Math.max(0, part.from() - margin),
                 Math.min(endNanos, part.to() + margin),
                 part.from() + length / 2,
-                part.caption(),
+                part.caption() + part.place(),
                 part.title(),
+                part.endOfTitle(),
                 part.cry());
     }
 
@@ -195,7 +206,8 @@ final class Panels {
         long to = deed.returnedNanos();
         List<String> who = deed.isTransaction() ? List.of(reel.name(deed.client())) : List.of();
         if (to - from <= LONG) {
-            parts.add(new Part(from, to, weight, captions.of(deed), cry, who));
+            parts.add(
+                    new Part(from, to, weight, captions.of(deed), captions.place(deed), cry, who));
             return;
         }
         boolean waits = deed.locks();
@@ -204,7 +216,14 @@ final class Panels {
         parts.add(new Part(from, asked(reel, deed), asking, captions.asking(deed), ""));
         boolean looked = deed.read() && plot.kind() == Plot.Kind.TWICE;
         if (heart || waits || looked || plot.kind() == Plot.Kind.NOTHING) {
-            parts.add(new Part(answered(reel, deed), to, weight, captions.of(deed), cry, who));
+            parts.add(new Part(
+                    answered(reel, deed),
+                    to,
+                    weight,
+                    captions.of(deed),
+                    captions.place(deed),
+                    cry,
+                    who));
         }
     }
 

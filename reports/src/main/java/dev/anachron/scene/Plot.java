@@ -49,10 +49,10 @@ public record Plot(
     /**
      * An action of a node.
      *
-     * @param state what it makes of the node: {@code decided x=1}; often empty
+     * @param decided the value that the node decided; empty for other actions
      * @param wrong why it is an error; empty if it is none
      */
-    public record Feat(long atNanos, String node, String caption, String state, String wrong) {}
+    public record Feat(long atNanos, String node, String caption, String decided, String wrong) {}
 
     /** A time in which a client got no answer. */
     public record Silence(String client, long fromNanos, long toNanos) {
@@ -109,7 +109,13 @@ public record Plot(
             return cry;
         }
 
-        String count(long number) {
+        /** The number with its noun; {@code additions} if all these errors are about additions. */
+        String count(long number, boolean additions) {
+            if (additions && (this == LOST || this == LATE)) {
+                return number
+                        + (this == LOST ? " lost" : " late")
+                        + (number == 1 ? " addition" : " additions");
+            }
             return number + " " + counted(number);
         }
 

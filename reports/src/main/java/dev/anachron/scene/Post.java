@@ -1,5 +1,6 @@
 package dev.anachron.scene;
 
+import dev.anachron.base.Command;
 import dev.anachron.diagram.SvgCanvas;
 import dev.anachron.film.Film;
 import dev.anachron.render.TextWidth;
@@ -225,7 +226,8 @@ final class Post {
 
     private void label(
             Deed deed, Letter letter, boolean wrong, double x, double y, double endX, double endY) {
-        String token = narrow || deed.token().isEmpty() ? "" : ", " + deed.token();
+        String token =
+                narrow || deed.token() <= Command.Write.NO_TOKEN ? "" : ", token " + deed.token();
         boolean back = wrong && act.plot().kind() == Plot.Kind.RETURNED;
         String bare = back ? act.missed().map(Deed::argument).orElse("") : words(deed, letter);
         boolean numbered = letter.from() == deed.client() ? !deed.locks() : deed.locks();
@@ -262,9 +264,9 @@ final class Post {
         if (asks) {
             return deed.read()
                     ? "value?"
-                    : deed.verb().equals("put-if-absent")
+                    : deed.takes()
                             ? "take " + deed.key()
-                            : deed.verb()
+                            : deed.command().function()
                                     + (deed.argument().isEmpty()
                                             ? ""
                                             : " " + Captions.brief(deed.argument()));
@@ -275,7 +277,7 @@ final class Post {
         if (deed.locks()) {
             return "yes";
         }
-        boolean sum = deed.verb().equals("add") && !deed.result().isEmpty();
+        boolean sum = deed.adds() && !deed.result().isEmpty();
         return deed.read() ? Captions.found(deed) : sum ? "done: " + deed.result() : "done";
     }
 

@@ -1,8 +1,17 @@
 package dev.anachron.scene;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.film.CommandLabel;
 import dev.anachron.film.Film;
+import dev.anachron.film.HeldValues;
 import dev.anachron.film.Interior;
 import dev.anachron.film.Numbers;
+import dev.anachron.film.Recording;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +25,7 @@ final class Reel {
     private static final int LOST = 1;
     private static final long SHORTLY = 8_000_000;
 
+    private final Recording recording;
     private final Film film;
     private final List<Deed> deeds;
     private final List<Letter> letters;
@@ -24,67 +34,79 @@ final class Reel {
      * A client's operation.
      *
      * @param returnedNanos the end of the run if it never returned
-     * @param outcome {@code ok}, {@code fail} or {@code info}
      * @param mark its mark, as {@link dev.anachron.film.Cues} numbers them
      */
-    record Deed(
-            int id,
-            int client,
-            long invokedNanos,
-            long returnedNanos,
-            String outcome,
-            String call,
-            String result,
-            String key,
-            int servedBy,
-            boolean read,
-            int mark) {
+    record Deed(Operation operation, int client, int servedBy, long returnedNanos, int mark) {
+        int id() {
+            return operation.id();
+        }
+
+        Command command() {
+            return operation.command();
+        }
+
+        String key() {
+            return command().key();
+        }
+
+        long invokedNanos() {
+            return operation.invokedNanos();
+        }
 
         boolean ok() {
-            return outcome.equals("ok");
+            return operation.ok();
         }
 
         /** Whether the client was told that it had no effect. */
         boolean refused() {
-            return outcome.equals("fail");
+            return operation.outcome() == Outcome.FAIL;
         }
 
-        /** {@code write}, {@code add}, {@code acquire}. */
-        String verb() {
-            int blank = call.indexOf(' ');
-            return blank < 0 ? call : call.substring(0, blank);
+        boolean read() {
+            return operation.isRead();
         }
 
-        /** The written value: 9 for {@code write x=9 token=4}; empty for none. */
-        String argument() {
-            int sign = call.indexOf('=');
-            if (sign < 0) {
-                return "";
-            }
-            int blank = call.indexOf(' ', sign);
-            return blank < 0 ? call.substring(sign + 1) : call.substring(sign + 1, blank);
+        boolean adds() {
+            return command() instanceof Command.Add;
         }
 
-        /** The number that a lock's holder shows the storage: {@code token 4}; empty for none. */
-        String token() {
-            String text = locks() ? result() : call().replace("token=", "token ");
-            int from = text.indexOf("token ");
-            int end = text.indexOf(' ', from + "token ".length());
-            return from < 0 ? "" : end < 0 ? text.substring(from) : text.substring(from, end);
+        /** Whether it takes a name if this is free. */
+        boolean takes() {
+            return command() instanceof Command.PutIfAbsent;
         }
 
         /** Whether it is about a lock, not about a value. */
         boolean locks() {
-            return verb().equals("acquire") || verb().equals("release");
+            return command().locks();
         }
 
         /** Whether it reads and writes several objects at once, or none. */
         boolean isTransaction() {
-            return verb().equals("transaction");
+            return command() instanceof Command.Transaction;
+        }
+
+        /** The written value; empty for none. */
+        String argument() {
+            return CommandLabel.argument(command());
+        }
+
+        /** The answer; empty for none. */
+        String result() {
+            return ok() && command().answers() ? operation.value().text() : "";
+        }
+
+        /** The number that a lock's holder gets, or shows the storage; {@link Command.Write#NO_TOKEN} for none. */
+        long token() {
+            if (operation.value() instanceof Value.Grant grant) {
+                return grant.token();
+            }
+            return command() instanceof Command.Write write
+                    ? write.token()
+                    : Command.Write.NO_TOKEN;
         }
 
         boolean meets(long fromNanos, long toNanos) {
-            return invokedNanos <= toNanos && returnedNanos >= fromNanos;
+            return invokedNanos() <= toNanos && returnedNanos >= fromNanos;
         }
     }
 
@@ -113,12 +135,13 @@ final class Reel {
         UNDER_WAY
     }
 
-    /** A value that a node had for some time. */
-    record Held(long fromNanos, long toNanos, String value) {}
+    /** The values that a node had for some time, and their text. */
+    record Held(long fromNanos, long toNanos, HeldValues values, String value) {}
 
-    Reel(Film film) {
-        this.film = film;
-        this.deeds = deeds(film);
+    Reel(Recording recording) {
+        this.recording = recording;
+        this.film = recording.film();
+        this.deeds = deeds(film, recording.history());
         this.letters = letters(film);
     }
 
@@ -175,28 +198,17 @@ final class Reel {
         return 0;
     }
 
-    private static String word(Film film, long number) {
-        return number < 0 ? "" : film.words().get((int) number);
-    }
-
-    private static List<Deed> deeds(Film film) {
+    private static List<Deed> deeds(Film film, History history) {
         Film.Operations rows = film.operations();
         List<Deed> deeds = new ArrayList<>();
-        long invoked = 0;
         for (int row = 0; row < rows.id().size(); row++) {
-            invoked += rows.invoked().get(row);
-            long took = rows.returned().get(row);
+            Operation operation = history.operation((int) rows.id().get(row));
+            boolean never = operation.returnedNanos() == SimTime.NEVER;
             deeds.add(new Deed(
-                    (int) rows.id().get(row),
+                    operation,
                     (int) rows.client().get(row),
-                    invoked,
-                    took < 0 ? film.endNanos() : invoked + took,
-                    word(film, rows.outcome().get(row)),
-                    word(film, rows.call().get(row)),
-                    word(film, rows.result().get(row)),
-                    word(film, rows.key().get(row)),
                     (int) rows.servedBy().get(row),
-                    rows.kind().get(row) == 0,
+                    never ? film.endNanos() : operation.returnedNanos(),
                     (int) rows.mark().get(row)));
         }
         return List.copyOf(deeds);
@@ -238,9 +250,13 @@ final class Reel {
         for (int row = 0; row < at.size(); row++) {
             since += at.get(row);
             long until = row + 1 < at.size() ? since + at.get(row + 1) : film.endNanos();
-            String value = word(film, holding.value().get(row));
-            if (since < toNanos && until > fromNanos && !value.isEmpty()) {
-                held.add(new Held(Math.max(since, fromNanos), Math.min(until, toNanos), value));
+            long word = holding.value().get(row);
+            if (since < toNanos && until > fromNanos && word >= 0) {
+                held.add(new Held(
+                        Math.max(since, fromNanos),
+                        Math.min(until, toNanos),
+                        recording.values(word),
+                        film.words().get((int) word)));
             }
         }
         return held;

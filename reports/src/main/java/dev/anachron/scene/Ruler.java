@@ -83,9 +83,11 @@ record Ruler(SvgCanvas canvas, Film film, double left, double right) {
         }
         for (long at = 0; at <= end; at += step) {
             boolean last = at + step > end;
-            String time = at == 0 ? "0" : Faulty.span(at);
+            String time = at == 0
+                    ? "0"
+                    : last || at < SimTime.SECOND ? Faulty.span(at) : Faulty.seconds(at);
             String anchor = at == 0 ? "start" : x(at) > right - 20 ? "end" : "middle";
-            canvas.text("m", anchor, x(at), y, last ? time : time.replace(" s", ""));
+            canvas.text("m", anchor, x(at), y, time);
         }
     }
 }

@@ -133,11 +133,9 @@ final class Strip {
             wrong.forEach(one -> drawWait(one, bottom));
             return;
         }
-        boolean adds = wrong.stream().allMatch(one -> one.verb().equals("add"));
-        String count = act.plot().kind().count(wrong.size());
+        boolean adds = wrong.stream().allMatch(Deed::adds);
         String extent = act.plot().extent();
-        String text =
-                !extent.isEmpty() ? extent : adds ? count.replace("write", "addition") : count;
+        String text = extent.isEmpty() ? act.plot().kind().count(wrong.size(), adds) : extent;
         double width = TextWidth.bold(text, FONT) + 10;
         double from = x(wrong.get(0).returnedNanos());
         double to = x(wrong.get(wrong.size() - 1).returnedNanos());

@@ -16,7 +16,9 @@ import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Progress.Stage;
 import dev.anachron.spi.Message;
 import dev.anachron.store.Layout.Recent;
-import dev.anachron.trace.Deed;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.FaultDescription;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
@@ -35,6 +37,7 @@ final class Decoder {
     private final @Nullable Version[] versions = new Version[WINDOW];
     private long nowNanos;
     private long lastSent;
+    private int lastInput;
     private @Nullable Message lastMessage;
 
     Decoder(Cursor in) {
@@ -48,7 +51,7 @@ final class Decoder {
         }
         int kind = head & KIND;
         if (kind >= ROLE) {
-            return new Noted(nowNanos, in.party(), fact(kind, head));
+            return new Noted(nowNanos, in.party(), fact(kind, head), cause());
         }
         return switch (kind) {
             case SENT -> sent(head);
@@ -60,9 +63,11 @@ final class Decoder {
                         nowNanos,
                         nowNanos - late,
                         in.party(),
-                        in.recorded((head & TRUE) == 0 ? "" : Recorded.URGENT));
+                        in.recorded((head & TRUE) == 0 ? "" : Recorded.URGENT),
+                        input(),
+                        cause());
             }
-            case SAVED -> new TraceEvent.Saved(nowNanos, in.party(), in.recorded(""));
+            case SAVED -> new TraceEvent.Saved(nowNanos, in.party(), in.recorded(""), cause());
             case INVOKED -> invoked();
             case COMPLETED -> completed();
             case PROCESS ->
@@ -73,21 +78,36 @@ final class Decoder {
                                 nowNanos,
                                 in.party(),
                                 Change.valueOf(in.text()),
-                                (head & KNOWN) == 0 ? null : many(() -> stored(entry())));
+                                (head & KNOWN) == 0 ? null : many(() -> stored(entry())),
+                                (int) in.signed());
             default ->
                 new TraceEvent.FaultChanged(
-                        nowNanos, (int) in.signed(), (head & TRUE) != 0, in.text(), deed());
+                        nowNanos, (int) in.signed(), (head & TRUE) != 0, in.text(), description());
         };
     }
 
-    private Deed deed() {
+    private FaultDescription description() {
+        FaultType type = FaultType.valueOf(in.text());
         String sentence = in.text();
         boolean lies = in.signed() != 0;
         List<NodeId> parties = new ArrayList<>();
         for (long left = in.signed(); left > 0; left--) {
             parties.add(in.party());
         }
-        return new Deed(parties, sentence, lies);
+        return new FaultDescription(type, parties, sentence, lies);
+    }
+
+    private int input() {
+        lastInput += (int) in.signed();
+        return lastInput;
+    }
+
+    private int cause() {
+        return lastInput - (int) in.signed();
+    }
+
+    private Disturbance disturbance() {
+        return new Disturbance(Disturbance.Effect.valueOf(in.text()), (int) in.signed());
     }
 
     private ClockLine line() {
@@ -102,7 +122,7 @@ final class Decoder {
         NodeId to = in.party();
         Message message = (head & KNOWN) == 0 ? content() : Objects.requireNonNull(lastMessage);
         lastMessage = message;
-        Sent sent = new Sent(nowNanos, lastSent, from, to, message);
+        Sent sent = new Sent(nowNanos, lastSent, from, to, message, cause());
         recent.sent[Recent.slot(lastSent)] = sent;
         return sent;
     }
@@ -112,7 +132,12 @@ final class Decoder {
     }
 
     private Message content() {
-        return in.one() == 0 ? in.recorded(in.text()) : ClientMessages.read(this);
+        int code = in.one();
+        if (code == Layout.OF_CLIENT) {
+            return ClientMessages.read(this);
+        }
+        Recorded message = in.recorded(in.text());
+        return code == Layout.WITH_SESSIONS ? message.reporting(many(in::text)) : message;
     }
 
     private Sent arriving(int head) {
@@ -126,13 +151,26 @@ final class Decoder {
         Sent sent = arriving(head);
         long waited = (head & LATE) == 0 ? 0 : in.signed();
         return new TraceEvent.Delivered(
-                nowNanos, nowNanos - waited, sent.id(), sent.from(), sent.to(), sent.message());
+                nowNanos,
+                nowNanos - waited,
+                sent.id(),
+                sent.from(),
+                sent.to(),
+                sent.message(),
+                input(),
+                (head & TRUE) == 0 ? null : disturbance());
     }
 
     private TraceEvent dropped(int head) {
         Sent sent = arriving(head);
         return new TraceEvent.Dropped(
-                nowNanos, sent.id(), sent.from(), sent.to(), sent.message(), in.text());
+                nowNanos,
+                sent.id(),
+                sent.from(),
+                sent.to(),
+                sent.message(),
+                in.text(),
+                disturbance());
     }
 
     // Operations
@@ -140,7 +178,7 @@ final class Decoder {
     private TraceEvent invoked() {
         int operation = (int) in.signed();
         NodeId client = in.party();
-        return new TraceEvent.Invoked(nowNanos, operation, client, asked(operation));
+        return new TraceEvent.Invoked(nowNanos, operation, client, asked(operation), cause());
     }
 
     private TraceEvent completed() {
@@ -148,7 +186,8 @@ final class Decoder {
         NodeId client = in.party();
         Command command = asked(operation);
         String outcome = in.text();
-        return new TraceEvent.Completed(nowNanos, operation, client, command, outcome, value());
+        return new TraceEvent.Completed(
+                nowNanos, operation, client, command, outcome, value(), cause());
     }
 
     Value value() {
@@ -299,7 +338,8 @@ final class Decoder {
         }
         return (head & TRUE) != 0
                 ? new Fact.Voted(in.party(), in.text(), in.signed())
-                : new Fact.Role(in.text(), in.text(), in.signed(), (head & LATE) != 0);
+                : new Fact.Role(
+                        in.text(), in.text(), in.signed(), (head & LATE) != 0, in.one() != 0);
     }
 
     private List<Fact.Served.Heard> heard() {

@@ -13,6 +13,7 @@ import dev.anachron.base.ZnodeRequest;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.store.Layout.Recent;
+import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceSink;
@@ -29,6 +30,7 @@ final class Encoder implements TraceSink {
     final Recent recent = new Recent();
     private long nowNanos;
     private long lastSent;
+    private int lastInput;
     private @Nullable Message lastMessage;
     private final FactEncoder facts;
 
@@ -42,6 +44,7 @@ final class Encoder implements TraceSink {
     public void take(TraceEvent event) {
         if (event instanceof TraceEvent.Noted noted) {
             facts.write(noted);
+            cause(noted);
         } else if (event instanceof Sent sent) {
             sent(sent);
         } else if (event instanceof TraceEvent.Delivered delivered) {
@@ -54,15 +57,19 @@ final class Encoder implements TraceSink {
             }
             party(fired.node());
             tokens.write(fired.timer());
+            input(fired.number());
+            cause(fired);
         } else if (event instanceof TraceEvent.Saved saved) {
             head(SAVED, 0, event);
             party(saved.node());
             tokens.write(saved.durable());
+            cause(saved);
         } else if (event instanceof TraceEvent.Invoked invoked) {
             head(INVOKED, 0, event);
             out.signed(invoked.operation());
             party(invoked.client());
             command(invoked.command(), recent.asked, invoked.operation());
+            cause(invoked);
         } else if (event instanceof TraceEvent.Completed completed) {
             completed(completed);
         } else {
@@ -77,6 +84,7 @@ final class Encoder implements TraceSink {
             head(DROPPED, known ? KNOWN : 0, event);
             message(known, dropped.id(), dropped.from(), dropped.to(), dropped.message());
             out.text(dropped.why());
+            disturbance(dropped.disturbance());
         } else if (event instanceof TraceEvent.ProcessChanged changed) {
             List<Fact.Stored> found = changed.found();
             head(PROCESS, found == null ? 0 : KNOWN, event);
@@ -86,6 +94,7 @@ final class Encoder implements TraceSink {
                 out.signed(found.size());
                 found.forEach(facts::stored);
             }
+            out.signed(changed.fault());
         } else if (event instanceof TraceEvent.ClockChanged clock) {
             head(PROCESS, TRUE, event);
             party(clock.node());
@@ -96,10 +105,11 @@ final class Encoder implements TraceSink {
             head(FAULT, fault.began() ? TRUE : 0, event);
             out.signed(fault.fault());
             out.text(fault.what());
-            out.text(fault.deed().sentence());
-            out.signed(fault.deed().lies() ? 1 : 0);
-            out.signed(fault.deed().parties().size());
-            fault.deed().parties().forEach(this::party);
+            out.text(fault.description().type().name());
+            out.text(fault.description().sentence());
+            out.signed(fault.description().lies() ? 1 : 0);
+            out.signed(fault.description().parties().size());
+            fault.description().parties().forEach(this::party);
         } else {
             throw new AssertionError("no such event: " + event);
         }
@@ -113,6 +123,20 @@ final class Encoder implements TraceSink {
             nowNanos = event.atNanos();
             out.signed(kind | flags, passedNanos);
         }
+    }
+
+    private void input(int number) {
+        out.signed(number - lastInput);
+        lastInput = number;
+    }
+
+    private void cause(TraceEvent event) {
+        out.signed(lastInput - event.cause());
+    }
+
+    private void disturbance(Disturbance disturbance) {
+        out.text(disturbance.effect().name());
+        out.signed(disturbance.fault());
     }
 
     private void line(ClockLine line) {
@@ -143,28 +167,42 @@ final class Encoder implements TraceSink {
             content(sent.message());
             lastMessage = sent.message();
         }
+        cause(sent);
         recent.sent[Recent.slot(sent.id())] = sent;
     }
 
     private void content(Message message) {
-        boolean ofClient = ClientMessages.isOne(message);
-        out.one(ofClient ? 1 : 0);
-        if (ofClient) {
+        if (ClientMessages.isOne(message)) {
+            out.one(Layout.OF_CLIENT);
             ClientMessages.write(message, this);
             return;
         }
+        List<String> sessions = message.liveSessions();
+        out.one(sessions.isEmpty() ? Layout.OF_NODE : Layout.WITH_SESSIONS);
         out.text((message.isUrgent() ? Recorded.URGENT : "") + message.type());
         tokens.write(message);
+        if (!sessions.isEmpty()) {
+            out.signed(sessions.size());
+            sessions.forEach(out::text);
+        }
     }
 
     private void delivered(TraceEvent.Delivered delivered) {
         Message message = delivered.message();
         boolean known = remembers(delivered.id(), delivered.from(), delivered.to(), message);
         boolean late = delivered.arrivedNanos() != delivered.atNanos();
-        head(DELIVERED, (known ? KNOWN : 0) | (late ? LATE : 0), delivered);
+        Disturbance disturbance = delivered.disturbance();
+        head(
+                DELIVERED,
+                (known ? KNOWN : 0) | (late ? LATE : 0) | (disturbance == null ? 0 : TRUE),
+                delivered);
         message(known, delivered.id(), delivered.from(), delivered.to(), message);
         if (late) {
             out.signed(delivered.atNanos() - delivered.arrivedNanos());
+        }
+        input(delivered.number());
+        if (disturbance != null) {
+            disturbance(disturbance);
         }
     }
 
@@ -195,6 +233,7 @@ final class Encoder implements TraceSink {
         command(completed.command(), recent.asked, completed.operation());
         out.text(completed.outcome());
         value(completed.value());
+        cause(completed);
     }
 
     void value(Value value) {

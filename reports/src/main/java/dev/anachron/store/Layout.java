@@ -69,10 +69,17 @@ final class Layout {
     static final int KNOWN = 0x20;
     /** The message waited, or the timer was late. The earlier time follows. */
     static final int LATE = 0x40;
-    /** An entry took effect, a fault began, or clocks changed instead of processes. */
+    /** A message was disturbed, an entry took effect, a fault began, or clocks changed instead of processes. */
     static final int TRUE = 0x80;
 
     static final int WINDOW = 1 << 12;
+
+    // Messages
+
+    static final int OF_NODE = 0;
+    static final int OF_CLIENT = 1;
+    /** A message of a node, followed by the sessions that it reports to be alive. */
+    static final int WITH_SESSIONS = 2;
 
     // Commands
     static final int NO_COMMAND = 0;

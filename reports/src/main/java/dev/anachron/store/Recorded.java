@@ -26,6 +26,7 @@ final class Recorded implements Message, Timer, Durable {
     private final boolean urgent;
     private final byte[] tokens;
     private final Words words;
+    private final List<String> liveSessions;
 
     /**
      * Creates it from tokens.
@@ -33,10 +34,25 @@ final class Recorded implements Message, Timer, Durable {
      * @param type the type of a message; empty for others
      */
     Recorded(String type, byte[] tokens, Words words) {
+        this(type, tokens, words, List.of());
+    }
+
+    private Recorded(String type, byte[] tokens, Words words, List<String> liveSessions) {
         this.urgent = type.startsWith(URGENT);
         this.type = urgent ? type.substring(URGENT.length()) : type;
         this.tokens = tokens;
         this.words = words;
+        this.liveSessions = liveSessions;
+    }
+
+    /** This message, which reports these sessions to be alive. */
+    Recorded reporting(List<String> sessions) {
+        return new Recorded((urgent ? URGENT : "") + type, tokens, words, sessions);
+    }
+
+    @Override
+    public List<String> liveSessions() {
+        return liveSessions;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.anachron.sweep;
 
+import dev.anachron.scenario.Expectation.Written;
+
 import java.util.List;
 
 /**
@@ -19,10 +21,14 @@ public record Cell(String variant, List<String> sets, List<Expected> expectation
     /**
      * An expectation.
      *
-     * @param text as in the scenario, for example {@code linearizable: violated}
+     * @param written as in the scenario, for example {@code linearizable: violated}
      * @param sometimes whether it is enough that some seeds meet it
      */
-    public record Expected(String text, boolean sometimes) {}
+    public record Expected(Written written, boolean sometimes) {
+        public String text() {
+            return written.text();
+        }
+    }
 
     /** The variant's name, with the combination if there is a grid. */
     public String title() {

@@ -1,8 +1,9 @@
 package dev.anachron.sweep;
 
+import dev.anachron.base.Digits;
+
 import java.io.Serializable;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -67,11 +68,8 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
             if (whole == number) {
                 return whole;
             }
-            return Double.isInfinite(number)
-                    ? number
-                    : new BigDecimal(number)
-                            .setScale(DECIMALS, RoundingMode.HALF_EVEN)
-                            .doubleValue();
+            BigDecimal rounded = Digits.rounded(number, DECIMALS);
+            return rounded == null ? number : rounded.doubleValue();
         }
     }
 

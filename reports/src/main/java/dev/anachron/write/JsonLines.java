@@ -11,6 +11,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.history.History;
 import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Operation;
+import dev.anachron.json.JsonWriter;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ClockChanged;
@@ -20,7 +21,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * The files with one JSON object a line.
@@ -55,110 +55,104 @@ public final class JsonLines {
     }
 
     private static Content history(History history, SortedSet<Integer> aborted) {
-        return Json.lines(json -> {
+        return Content.lines(out -> {
+            JsonWriter json = JsonWriter.compact();
             boolean first = true;
             for (Operation operation : history.operations()) {
-                json.writeStartObject();
+                json.beginObject();
                 operation(json, operation);
                 if (aborted.contains(operation.id())) {
-                    json.writeBooleanProperty("aborted", true);
+                    json.name("aborted").value(true);
                 }
                 if (first) {
                     circumstances(json, history.circumstances());
                     first = false;
                 }
-                end(json);
+                json.endObject().endLine(out);
             }
         });
     }
 
-    private static void circumstances(JsonGenerator json, Circumstances known) {
+    private static void circumstances(JsonWriter json, Circumstances known) {
         if (known.leaderless()) {
-            json.writeBooleanProperty("leaderless", true);
+            json.name("leaderless").value(true);
         }
         if (known.lastFaultNanos() != Long.MIN_VALUE) {
-            json.writeNumberProperty("lastFaultNanos", known.lastFaultNanos());
+            json.name("lastFaultNanos").value(known.lastFaultNanos());
         }
     }
 
     /** {@code trace.jsonl}. */
     public static Content trace(Trace trace) {
-        return Json.lines(json -> {
+        return Content.lines(out -> {
+            JsonWriter json = JsonWriter.compact();
             SortedMap<String, ClockChanged> clocks = new TreeMap<>();
             for (TraceEvent event : trace.events()) {
                 if (event instanceof ClockChanged changed) {
                     clocks.put(changed.place(), changed);
                 }
-                json.writeStartObject();
+                json.beginObject();
                 event(json, event);
                 believed(json, event.atNanos(), clocks.get(event.place()));
-                end(json);
+                json.endObject().endLine(out);
             }
         });
     }
 
     /** One line of {@code trace.jsonl}, without its end and without what the clocks show. */
     public static String line(TraceEvent event) {
-        return Json.lines(json -> {
-                    json.writeStartObject();
-                    event(json, event);
-                    json.writeEndObject();
-                })
-                .text();
+        JsonWriter json = JsonWriter.compact().beginObject();
+        event(json, event);
+        return json.endObject().text();
     }
 
-    private static void end(JsonGenerator json) {
-        json.writeEndObject();
-        json.writeRaw('\n');
-    }
-
-    private static void believed(JsonGenerator json, long atNanos, @Nullable ClockChanged clock) {
+    private static void believed(JsonWriter json, long atNanos, @Nullable ClockChanged clock) {
         if (clock != null && !(clock.wall().isTrue() && clock.monotonic().isTrue())) {
-            json.writeObjectPropertyStart("believed");
-            json.writeNumberProperty("wallNanos", clock.wall().at(atNanos));
-            json.writeNumberProperty("monotonicNanos", clock.monotonic().at(atNanos));
-            json.writeEndObject();
+            json.name("believed").beginObject();
+            json.name("wallNanos").value(clock.wall().at(atNanos));
+            json.name("monotonicNanos").value(clock.monotonic().at(atNanos));
+            json.endObject();
         }
     }
 
-    private static void operation(JsonGenerator json, Operation operation) {
+    private static void operation(JsonWriter json, Operation operation) {
         String argument = operation.command().argument();
-        json.writeNumberProperty("id", operation.id());
-        json.writeStringProperty("client", operation.client().name());
-        json.writeNumberProperty("process", operation.process());
-        json.writeStringProperty("f", operation.command().function());
-        json.writeStringProperty("key", operation.command().key());
-        json.writeStringProperty("argument", argument.isEmpty() ? null : argument);
+        json.name("id").value(operation.id());
+        json.name("client").value(operation.client().name());
+        json.name("process").value(operation.process());
+        json.name("f").value(operation.command().function());
+        json.name("key").value(operation.command().key());
+        json.name("argument").value(argument.isEmpty() ? null : argument);
         if (operation.command() instanceof Command.Write write && write.fenced()) {
-            json.writeNumberProperty("token", write.token());
+            json.name("token").value(write.token());
         }
-        json.writeNumberProperty("invokedNanos", operation.invokedNanos());
+        json.name("invokedNanos").value(operation.invokedNanos());
         if (operation.returnedNanos() == SimTime.NEVER) {
-            json.writeNullProperty("returnedNanos");
+            json.name("returnedNanos").nullValue();
         } else {
-            json.writeNumberProperty("returnedNanos", operation.returnedNanos());
+            json.name("returnedNanos").value(operation.returnedNanos());
         }
-        json.writeStringProperty("outcome", operation.outcome().text());
-        json.writeName("value");
+        json.name("outcome").value(operation.outcome().text());
+        json.name("value");
         boolean withoutSum = operation.command() instanceof Command.Add add && !add.answers();
         value(json, withoutSum ? Value.NIL : operation.value());
         version(json, "version", operation.version());
         version(json, "position", operation.position());
         NodeId servedBy = operation.servedBy();
-        json.writeStringProperty("servedBy", servedBy == null ? null : servedBy.name());
+        json.name("servedBy").value(servedBy == null ? null : servedBy.name());
     }
 
-    private static void value(JsonGenerator json, Value value) {
+    private static void value(JsonWriter json, Value value) {
         if (value instanceof Value.Int number) {
-            json.writeNumber(number.number());
+            json.value(number.number());
         } else if (value instanceof Value.Flag flag) {
-            json.writeBoolean(flag.truth());
+            json.value(flag.truth());
         } else if (value instanceof Value.Grant grant) {
-            json.writeNumber(grant.token());
+            json.value(grant.token());
         } else if (value instanceof Value.Text text) {
-            json.writeString(text.content());
+            json.value(text.content());
         } else if (value instanceof Value.Word word) {
-            json.writeString(word.word());
+            json.value(word.word());
         } else if (value instanceof Value.Items items) {
             values(json, items.items());
         } else if (value instanceof Value.Siblings siblings) {
@@ -166,42 +160,42 @@ public final class JsonLines {
         } else if (value instanceof Value.Listing listing) {
             values(json, listing.values());
         } else if (value instanceof Value.Actions actions) {
-            json.writeStartArray();
+            json.beginArray();
             actions.actions().forEach(action -> action(json, action));
-            json.writeEndArray();
+            json.endArray();
         } else {
-            json.writeNull();
+            json.nullValue();
         }
     }
 
-    private static void values(JsonGenerator json, Iterable<? extends Value> values) {
-        json.writeStartArray();
+    private static void values(JsonWriter json, Iterable<? extends Value> values) {
+        json.beginArray();
         values.forEach(one -> value(json, one));
-        json.writeEndArray();
+        json.endArray();
     }
 
-    private static void action(JsonGenerator json, Action action) {
-        json.writeStartObject();
-        json.writeStringProperty("did", action.kind().name().toLowerCase(Locale.ROOT));
-        json.writeStringProperty("key", action.key());
-        json.writeName("value");
+    private static void action(JsonWriter json, Action action) {
+        json.beginObject();
+        json.name("did").value(action.kind().name().toLowerCase(Locale.ROOT));
+        json.name("key").value(action.key());
+        json.name("value");
         value(json, action.value());
         if (action.version() > 0) {
-            json.writeNumberProperty("version", action.version());
-            json.writeStringProperty("writer", action.writer());
+            json.name("version").value(action.version());
+            json.name("writer").value(action.writer());
         }
-        json.writeEndObject();
+        json.endObject();
     }
 
-    private static void version(JsonGenerator json, String name, Version version) {
-        json.writeStringProperty(name, version.equals(Version.NONE) ? null : version.toString());
+    private static void version(JsonWriter json, String name, Version version) {
+        json.name(name).value(version.equals(Version.NONE) ? null : version.toString());
     }
 
-    private static void event(JsonGenerator json, TraceEvent event) {
-        json.writeNumberProperty("atNanos", event.atNanos());
-        json.writeStringProperty("kind", event.kind());
-        json.writeStringProperty("place", event.place());
-        json.writeStringProperty("text", event.text());
+    private static void event(JsonWriter json, TraceEvent event) {
+        json.name("atNanos").value(event.atNanos());
+        json.name("kind").value(event.kind());
+        json.name("place").value(event.place());
+        json.name("text").value(event.text());
         if (event instanceof TraceEvent.Sent sent) {
             message(json, sent.id(), sent.from(), sent.to());
         } else if (event instanceof TraceEvent.Delivered delivered) {
@@ -209,15 +203,15 @@ public final class JsonLines {
         } else if (event instanceof TraceEvent.Dropped dropped) {
             message(json, dropped.id(), dropped.from(), dropped.to());
         } else if (event instanceof TraceEvent.Invoked invoked) {
-            json.writeNumberProperty("operation", invoked.operation());
+            json.name("operation").value(invoked.operation());
         } else if (event instanceof TraceEvent.Completed completed) {
-            json.writeNumberProperty("operation", completed.operation());
+            json.name("operation").value(completed.operation());
         }
     }
 
-    private static void message(JsonGenerator json, long id, NodeId from, NodeId to) {
-        json.writeNumberProperty("id", id);
-        json.writeStringProperty("from", from.name());
-        json.writeStringProperty("to", to.name());
+    private static void message(JsonWriter json, long id, NodeId from, NodeId to) {
+        json.name("id").value(id);
+        json.name("from").value(from.name());
+        json.name("to").value(to.name());
     }
 }

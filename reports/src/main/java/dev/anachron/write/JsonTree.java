@@ -41,7 +41,7 @@ public final class JsonTree {
      *
      * @throws JacksonException if it is not JSON
      */
-    static JsonNode of(String text) {
+    public static JsonNode of(String text) {
         return read(text, false);
     }
 
@@ -50,8 +50,18 @@ public final class JsonTree {
         return read(text, true);
     }
 
+    /** The tokens of a text, for readers that need their positions. */
+    public static JsonParser parser(String text) {
+        return PARSERS.createParser(ObjectReadContext.empty(), text);
+    }
+
+    /** The reason for an error in a text, without the parser's remarks about itself. */
+    static String reason(JacksonException e) {
+        return String.valueOf(e.getOriginalMessage()).replaceFirst(" \\(start marker at .*", "");
+    }
+
     private static JsonNode read(String text, boolean strict) {
-        try (JsonParser json = PARSERS.createParser(ObjectReadContext.empty(), text)) {
+        try (JsonParser json = parser(text)) {
             JsonNode tree = new JsonTree(json, strict).value(json.nextToken());
             if (json.nextToken() != null) {
                 throw new StreamReadException(

@@ -1,6 +1,9 @@
 package dev.anachron.write;
 
+import dev.anachron.json.JsonArray;
+import dev.anachron.json.JsonObject;
 import dev.anachron.pack.Gzip;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -11,8 +14,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A result that is kept as a test, small enough for a repository: {@code scenario.yaml},
@@ -61,7 +62,7 @@ public record KeptTest(StoredResult expected) {
             throws DamagedResultException, CannotWriteException {
         SortedMap<String, Content> files = new TreeMap<>();
         files.put(ResultFiles.SCENARIO, Content.of(result.scenarioText()));
-        files.put(EXPECTED, Content.of(Json.pretty(expected(result))));
+        files.put(EXPECTED, Content.of(expected(result).pretty()));
         for (StoredResult.Variant variant : result.variants()) {
             Path trace = result.traceFile(variant);
             if (!Files.isRegularFile(trace)) {
@@ -76,18 +77,18 @@ public record KeptTest(StoredResult expected) {
      * The beginning of {@code result.json}, without parts that would only distract in a comparison
      * of versions.
      */
-    private static ObjectNode expected(StoredResult result) {
-        ObjectNode node = Json.object();
+    private static JsonObject expected(StoredResult result) {
+        JsonObject node = new JsonObject();
         node.put("format", ResultJson.FORMAT);
         MadeBy.put(node, result.version());
         node.put("scenario", result.scenario());
         node.put("seed", result.seed());
-        ArrayNode variants = node.putArray("variants");
+        JsonArray variants = node.putArray("variants");
         for (StoredResult.Variant variant : result.variants()) {
-            ObjectNode one = variants.addObject();
+            JsonObject one = variants.addObject();
             one.put("name", variant.name());
             one.put("traceHash", variant.traceHash());
-            ObjectNode verdicts = one.putObject("verdicts");
+            JsonObject verdicts = one.putObject("verdicts");
             variant.verdicts()
                     .forEach((checker, verdict) ->
                             verdicts.putObject(checker).put("verdict", verdict));

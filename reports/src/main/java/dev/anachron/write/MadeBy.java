@@ -1,9 +1,8 @@
 package dev.anachron.write;
 
 import dev.anachron.json.JsonObject;
-import java.util.function.BiConsumer;
+
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The version of Anachron that wrote a file. The program uses one text, such as
@@ -17,19 +16,11 @@ public final class MadeBy {
     private MadeBy() {}
 
     /** Writes {@code anachron}, and {@code commit} if the build knew it. */
-    public static void put(ObjectNode node, String version) {
-        put(node::put, version);
-    }
-
-    static void put(JsonObject node, String version) {
-        put(node::put, version);
-    }
-
-    private static void put(BiConsumer<String, String> node, String version) {
+    public static void put(JsonObject node, String version) {
         int plus = version.indexOf('+');
-        node.accept(VERSION, plus < 0 ? version : version.substring(0, plus));
+        node.put(VERSION, plus < 0 ? version : version.substring(0, plus));
         if (plus >= 0) {
-            node.accept(COMMIT, version.substring(plus + 1));
+            node.put(COMMIT, version.substring(plus + 1));
         }
     }
 

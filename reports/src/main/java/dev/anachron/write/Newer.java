@@ -9,6 +9,7 @@ import dev.anachron.page.SidesView;
 import dev.anachron.page.Subject;
 import dev.anachron.page.TransactionCost;
 import dev.anachron.page.VariantView.Caption;
+import dev.anachron.page.VariantView.Parties;
 import dev.anachron.scene.Glance;
 import java.util.Map;
 import tools.jackson.databind.InjectableValues;
@@ -31,6 +32,7 @@ final class Newer extends JacksonAnnotationIntrospector {
             Glance.class, Glance.NONE,
             Lesson.class, Lesson.NONE,
             Caption.class, Caption.NONE,
+            Parties.class, Parties.NONE,
             Pictured.Choice.class, Pictured.Choice.NONE,
             SidesView.class, SidesView.NONE);
 

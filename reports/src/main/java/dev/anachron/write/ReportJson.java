@@ -1,13 +1,18 @@
 package dev.anachron.write;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.anachron.figure.Axis;
 import dev.anachron.figure.Figure;
 import dev.anachron.figure.Series;
 import dev.anachron.page.PageView;
+import dev.anachron.page.VariantRow;
+import dev.anachron.scenario.Expectation.Written;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -42,10 +47,11 @@ public final class ReportJson {
     private static final String PAGE_KEY = "page";
 
     /** Jackson writes doubles itself, since the text of the JDK differs between versions. */
-    static final JsonMapper MAPPER = Json.Trees.MAPPER
-            .rebuild()
+    static final JsonMapper MAPPER = JsonMapper.builder()
             .annotationIntrospector(new Newer())
             .injectableValues(Newer.defaults())
+            .addMixIn(VariantRow.Expected.class, ExpectedKeys.class)
+            .addMixIn(Written.class, Line.class)
             .addMixIn(Axis.class, Kind.class)
             .addMixIn(Series.class, Kind.class)
             .addMixIn(Figure.Band.class, Row.class)
@@ -75,6 +81,22 @@ public final class ReportJson {
     /** Types with thousands of objects, written as arrays of values without keys. */
     @JsonFormat(shape = JsonFormat.Shape.ARRAY)
     private interface Row {}
+
+    private interface ExpectedKeys {
+        @JsonProperty("text")
+        Written written();
+    }
+
+    /** An expectation, written as its line in the scenario. */
+    private interface Line {
+        @JsonValue
+        String text();
+
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        static Written read(String line) {
+            return Written.read(line);
+        }
+    }
 
     private ReportJson() {}
 

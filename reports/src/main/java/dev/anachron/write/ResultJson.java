@@ -1,10 +1,10 @@
 package dev.anachron.write;
 
+import dev.anachron.base.Digits;
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.Run;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
-import dev.anachron.json.Decimals;
 import dev.anachron.json.JsonArray;
 import dev.anachron.json.JsonObject;
 import dev.anachron.json.JsonValue;
@@ -60,7 +60,7 @@ public final class ResultJson {
                     shown.put("style", mark.style());
                     shown.put(
                             "size",
-                            Decimals.rounded(measure(judged, subject.name()), SHARE_DECIMALS));
+                            Digits.rounded(measure(judged, subject.name()), SHARE_DECIMALS));
                     node.set("mark", shown);
                     return node;
                 })
@@ -90,13 +90,13 @@ public final class ResultJson {
         node.put("name", judged.variant().name());
         node.put("traceHash", run.trace().hash());
         node.put("events", run.events());
-        node.put("simulatedMillis", Decimals.millis(run.simulatedNanos()));
+        node.put("simulatedMillis", Digits.millis(run.simulatedNanos()));
         node.put("vacuous", !judged.vacuity().isEmpty());
         node.set("operations", operations(run.history()));
         node.set("verdicts", verdicts(judged.findings()));
         node.set("latencyMillis", latency(judged));
         node.set("stalenessMillis", staleness(judged));
-        node.put("availability", Decimals.rounded(measure(judged, "availability"), SHARE_DECIMALS));
+        node.put("availability", Digits.rounded(measure(judged, "availability"), SHARE_DECIMALS));
         node.set("messages", messages(judged));
         node.set("faults", faults(run));
         node.set("expectations", expectations(judged));
@@ -178,14 +178,14 @@ public final class ResultJson {
         JsonArray points = node.putArray("points");
         for (Odds.Point point : odds.points()) {
             JsonObject one = points.addObject();
-            one.put("at", Decimals.millis(point.atNanos()));
+            one.put("at", Digits.millis(point.atNanos()));
             one.put("violated", point.violated().count());
         }
         JsonArray turns = node.putArray("turns");
         for (Odds.Turn turn : odds.turns()) {
             JsonObject one = turns.addObject();
-            one.put("at", Decimals.millis(turn.before().atNanos()));
-            one.put("until", Decimals.millis(turn.after().atNanos()));
+            one.put("at", Digits.millis(turn.before().atNanos()));
+            one.put("until", Digits.millis(turn.after().atNanos()));
             turn.before().events().forEach(one.putArray("events")::add);
         }
         return node;
@@ -249,7 +249,7 @@ public final class ResultJson {
         } else {
             node.put("operation", piece.operation());
         }
-        node.put("atMillis", Decimals.millis(piece.atNanos()));
+        node.put("atMillis", Digits.millis(piece.atNanos()));
         node.put("text", piece.text());
         return node;
     }
@@ -268,7 +268,7 @@ public final class ResultJson {
     private static JsonObject staleness(Judged judged) {
         JsonObject node = new JsonObject();
         double stale = measure(judged, "stale-reads");
-        node.put("staleReads", Decimals.rounded(stale, 0));
+        node.put("staleReads", Digits.rounded(stale, 0));
         for (String point : List.of("p50", "p99", "max")) {
             // the keys describe stale reads, so they have no value without one
             node.put(point, stale == 0 ? null : millis(judged, "staleness." + point));
@@ -282,7 +282,7 @@ public final class ResultJson {
         node.put("sent", messages.sent());
         node.put("delivered", messages.delivered());
         node.put("dropped", messages.dropped());
-        node.put("perOperation", Decimals.rounded(measure(judged, "messages-per-operation"), 3));
+        node.put("perOperation", Digits.rounded(measure(judged, "messages-per-operation"), 3));
         return node;
     }
 
@@ -292,8 +292,8 @@ public final class ResultJson {
         for (int i = 0; i < all.size(); i++) {
             Run.FaultReport fault = run.faults().get(i);
             JsonObject one = node.addObject();
-            one.put("at", Decimals.millis(fault.atNanos()));
-            one.put("until", Decimals.millis(fault.untilNanos()));
+            one.put("at", Digits.millis(fault.atNanos()));
+            one.put("until", Digits.millis(fault.untilNanos()));
             one.put("what", fault.what());
             JsonObject effects = one.putObject("effects");
             all.get(i).forEach(effects::put);
@@ -314,7 +314,7 @@ public final class ResultJson {
     }
 
     private static @Nullable BigDecimal millis(Judged judged, String measure) {
-        return Decimals.rounded(measure(judged, measure), MILLIS_DECIMALS);
+        return Digits.rounded(measure(judged, measure), MILLIS_DECIMALS);
     }
 
     private static double measure(Judged judged, String name) {

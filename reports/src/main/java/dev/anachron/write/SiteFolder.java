@@ -1,5 +1,7 @@
 package dev.anachron.write;
 
+import dev.anachron.json.JsonArray;
+import dev.anachron.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,8 +11,6 @@ import java.util.SortedSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The folder of a site. Its pages are written one by one and appear all at once. It replaces an
@@ -102,10 +102,10 @@ public final class SiteFolder implements AutoCloseable {
     /** Moves the site to its place. */
     public void finish() throws CannotWriteException {
         files.add(MARK);
-        ObjectNode mark = Json.object();
-        ArrayNode names = mark.putArray(FILES);
+        JsonObject mark = new JsonObject();
+        JsonArray names = mark.putArray(FILES);
         files.forEach(names::add);
-        add(MARK, Content.of(Json.pretty(mark)));
+        add(MARK, Content.of(mark.pretty()));
         try {
             fresh.swap();
         } catch (IOException e) {

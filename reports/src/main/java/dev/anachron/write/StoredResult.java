@@ -152,7 +152,7 @@ public record StoredResult(
         try {
             return JsonTree.of(text(file));
         } catch (JacksonException e) {
-            throw new DamagedResultException(file + ": is not JSON (" + Json.reason(e) + ")");
+            throw new DamagedResultException(file + ": is not JSON (" + JsonTree.reason(e) + ")");
         }
     }
 

@@ -168,7 +168,7 @@ public final class SweepFolder implements AutoCloseable {
     private void open() throws IOException, CannotWriteException {
         Files.createDirectories(unfinished());
         lock();
-        Files.write(unfinished().resolve(DESIGN), Json.pretty(SweepJson.design(design)));
+        Files.writeString(unfinished().resolve(DESIGN), SweepJson.design(design).pretty());
         seeds = wholeSeeds();
         for (int cell = 0; cell < design.cells().size(); cell++) {
             cut(cell);

@@ -1,5 +1,10 @@
 package dev.anachron.write;
 
+import dev.anachron.base.Digits;
+import dev.anachron.json.JsonArray;
+import dev.anachron.json.JsonObject;
+import dev.anachron.json.JsonValue;
+import dev.anachron.scenario.Expectation.Written;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Paired;
@@ -14,15 +19,13 @@ import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.Came;
 import dev.anachron.sweep.Tally.Seeds;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The files of a sweep for programs.
@@ -51,7 +54,7 @@ public final class SweepJson {
 
     /** One line of {@code sweep.jsonl}, without its end. */
     public static String line(RunLine run) {
-        ObjectNode node = Json.object();
+        JsonObject node = new JsonObject();
         node.put("variant", run.variant());
         run.sets().forEach(node.putArray("sets")::add);
         node.put("seed", run.seed());
@@ -63,30 +66,30 @@ public final class SweepJson {
             node.put("why", failed.why());
         }
         node.put("replay", run.replay());
-        return Json.line(node);
+        return node.line();
     }
 
-    private static void put(ObjectNode node, Ran ran) {
+    private static void put(JsonObject node, Ran ran) {
         node.put("traceHash", ran.traceHash());
         node.put("events", ran.events());
         node.put("vacuous", ran.vacuous());
         ran.violated().forEach(node.putArray("violated")::add);
         ran.undecided().forEach(node.putArray("undecided")::add);
-        ObjectNode measures = node.putObject("measures");
+        JsonObject measures = node.putObject("measures");
         ran.measures().forEach((name, number) -> measures.set(name, number(number)));
-        ArrayNode unmet = node.putArray("unmet");
+        JsonArray unmet = node.putArray("unmet");
         for (Unmet one : ran.unmet()) {
-            ObjectNode expectation = unmet.addObject();
+            JsonObject expectation = unmet.addObject();
             expectation.put("expect", one.expect());
             expectation.put("measured", one.measured());
             expectation.put("undecided", one.undecided());
         }
     }
 
-    private static JsonNode number(double number) {
+    private static JsonValue number(double number) {
         return Double.isInfinite(number)
-                ? JsonNodeFactory.instance.stringNode(NEVER)
-                : Json.decimal(number, DECIMALS);
+                ? JsonValue.of(NEVER)
+                : JsonValue.of(Digits.rounded(number, DECIMALS));
     }
 
     /**
@@ -153,22 +156,22 @@ public final class SweepJson {
     /** {@code summary.json}. */
     public static byte[] summary(Summary summary) {
         Design design = summary.design();
-        ObjectNode node = Json.object();
+        JsonObject node = new JsonObject();
         node.put("format", FORMAT);
         node.set("sweep", design(design));
         node.put("met", summary.outcome() == Tally.Outcome.MET);
         node.put("seeds", summary.seeds());
         node.put("runs", summary.runs());
         node.put("failed", summary.failed());
-        ArrayNode cells = node.putArray("cells");
+        JsonArray cells = node.putArray("cells");
         summary.tallies().forEach(tally -> cells.add(cell(tally)));
-        ArrayNode pairs = node.putArray("pairs");
+        JsonArray pairs = node.putArray("pairs");
         summary.pairs().forEach(pair -> pairs.add(pair(pair)));
-        return Json.pretty(node);
+        return node.pretty().getBytes(StandardCharsets.UTF_8);
     }
 
-    static ObjectNode design(Design design) {
-        ObjectNode node = Json.object();
+    static JsonObject design(Design design) {
+        JsonObject node = new JsonObject();
         MadeBy.put(node, design.version());
         node.put("scenario", design.scenario());
         node.put("command", design.command());
@@ -178,12 +181,12 @@ public final class SweepJson {
             node.put("part", design.part().index());
             node.put("parts", design.part().of());
         }
-        ArrayNode cells = node.putArray("cells");
+        JsonArray cells = node.putArray("cells");
         for (Cell cell : design.cells()) {
-            ObjectNode one = cells.addObject();
+            JsonObject one = cells.addObject();
             one.put("variant", cell.variant());
             cell.sets().forEach(one.putArray("sets")::add);
-            ArrayNode expectations = one.putArray("expectations");
+            JsonArray expectations = one.putArray("expectations");
             cell.expectations()
                     .forEach(expected -> expectations
                             .addObject()
@@ -204,7 +207,8 @@ public final class SweepJson {
             List<Cell.Expected> expectations = new ArrayList<>();
             for (JsonNode one : cell.required("expectations")) {
                 expectations.add(new Cell.Expected(
-                        text(one, "expect"), one.required("sometimes").asBoolean()));
+                        Written.read(text(one, "expect")),
+                        one.required("sometimes").asBoolean()));
             }
             cells.add(new Cell(text(cell, "variant"), texts(cell.required("sets")), expectations));
         }
@@ -218,56 +222,56 @@ public final class SweepJson {
                 cells);
     }
 
-    private static ObjectNode cell(Tally tally) {
-        ObjectNode node = Json.object();
+    private static JsonObject cell(Tally tally) {
+        JsonObject node = new JsonObject();
         node.put("variant", tally.cell().variant());
         tally.cell().sets().forEach(node.putArray("sets")::add);
         node.put("runs", tally.runs());
-        ObjectNode failed = node.putObject("failed");
+        JsonObject failed = node.putObject("failed");
         tally.failed().forEach((how, seeds) -> failed.set(how, seeds(seeds)));
         node.set("vacuous", seeds(tally.vacuous()));
-        ObjectNode violated = node.putObject("violated");
+        JsonObject violated = node.putObject("violated");
         tally.violated().forEach((promise, seeds) -> {
-            ObjectNode one = seeds(seeds);
+            JsonObject one = seeds(seeds);
             Share share = tally.violated(promise);
-            one.set("share", Json.decimal(share.value(), DECIMALS));
-            one.set("low", Json.decimal(share.low(), DECIMALS));
-            one.set("high", Json.decimal(share.high(), DECIMALS));
+            one.put("share", Digits.rounded(share.value(), DECIMALS));
+            one.put("low", Digits.rounded(share.low(), DECIMALS));
+            one.put("high", Digits.rounded(share.high(), DECIMALS));
             violated.set(promise, one);
         });
-        ObjectNode undecided = node.putObject("undecided");
+        JsonObject undecided = node.putObject("undecided");
         tally.undecided().forEach((promise, seeds) -> undecided.set(promise, seeds(seeds)));
-        ObjectNode measures = node.putObject("measures");
+        JsonObject measures = node.putObject("measures");
         tally.measures().forEach((name, spread) -> measures.set(name, spread(spread)));
-        ArrayNode expectations = node.putArray("expectations");
+        JsonArray expectations = node.putArray("expectations");
         tally.expectations().forEach(came -> expectations.add(came(came)));
         return node;
     }
 
-    private static ObjectNode seeds(Seeds seeds) {
-        ObjectNode node = Json.object();
+    private static JsonObject seeds(Seeds seeds) {
+        JsonObject node = new JsonObject();
         node.put("count", seeds.count());
-        ArrayNode first = node.putArray("firstSeeds");
+        JsonArray first = node.putArray("firstSeeds");
         seeds.first().forEach(example -> first.add(example.seed()));
         return node;
     }
 
-    private static ObjectNode spread(Spread spread) {
-        ObjectNode node = Json.object();
+    private static JsonObject spread(Spread spread) {
+        JsonObject node = new JsonObject();
         node.put("count", spread.count());
         node.put("never", spread.endless());
-        node.set("mean", Json.decimal(spread.mean(), DECIMALS));
-        node.set("deviation", Json.decimal(spread.deviation(), DECIMALS));
-        node.set("min", Json.decimal(spread.least(), DECIMALS));
+        node.put("mean", Digits.rounded(spread.mean(), DECIMALS));
+        node.put("deviation", Digits.rounded(spread.deviation(), DECIMALS));
+        node.put("min", Digits.rounded(spread.least(), DECIMALS));
         for (int percent : new int[] {5, 50, 95}) {
-            node.set("p" + percent, Json.decimal(spread.percentile(percent), DECIMALS));
+            node.put("p" + percent, Digits.rounded(spread.percentile(percent), DECIMALS));
         }
-        node.set("max", Json.decimal(spread.most(), DECIMALS));
+        node.put("max", Digits.rounded(spread.most(), DECIMALS));
         return node;
     }
 
-    private static ObjectNode came(Came came) {
-        ObjectNode node = Json.object();
+    private static JsonObject came(Came came) {
+        JsonObject node = new JsonObject();
         node.put("expect", came.expected().text());
         node.put("sense", came.expected().sometimes() ? "sometimes" : "always");
         node.put("met", came.outcome() == Tally.Outcome.MET);
@@ -277,23 +281,23 @@ public final class SweepJson {
         return node;
     }
 
-    private static ObjectNode pair(Paired pair) {
-        ObjectNode node = Json.object();
+    private static JsonObject pair(Paired pair) {
+        JsonObject node = new JsonObject();
         node.put("variant", pair.other().variant());
         node.put("against", pair.base().variant());
         pair.other().sets().forEach(node.putArray("sets")::add);
         node.put("pairs", pair.pairs());
-        ObjectNode promises = node.putObject("violated");
+        JsonObject promises = node.putObject("violated");
         pair.promises()
                 .forEach((promise, split) -> promises.putObject(promise)
                         .put("byThisAlone", split.otherAlone())
                         .put("byTheOtherAlone", split.baseAlone()));
-        ObjectNode measures = node.putObject("measures");
+        JsonObject measures = node.putObject("measures");
         pair.measures().forEach((name, difference) -> {
-            ObjectNode one = measures.putObject(name);
+            JsonObject one = measures.putObject(name);
             one.put("pairs", difference.count());
-            one.set("meanDifference", Json.decimal(difference.mean(), DECIMALS));
-            one.set("plusMinus", Json.decimal(difference.half(), DECIMALS));
+            one.put("meanDifference", Digits.rounded(difference.mean(), DECIMALS));
+            one.put("plusMinus", Digits.rounded(difference.half(), DECIMALS));
         });
         return node;
     }

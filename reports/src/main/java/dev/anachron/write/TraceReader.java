@@ -96,7 +96,7 @@ public final class TraceReader implements TraceLines, AutoCloseable {
         } catch (JacksonException e) {
             TokenStreamLocation place = e.getLocation(); // null for what is nested too deeply
             int column = place == null ? 1 : Math.max(1, place.getColumnNr());
-            throw damaged(column, "is not JSON (" + Json.reason(e) + ")");
+            throw damaged(column, "is not JSON (" + JsonTree.reason(e) + ")");
         }
     }
 

@@ -12,7 +12,6 @@ import static dev.anachron.chart.SampleParts.role;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
-import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -66,12 +65,12 @@ public final class SampleMessages {
      */
     public static Judged lostEntry() {
         List<TraceEvent> events = List.of(
-                append(100, N1, new Version(1, 1), "c1#1 write x=1"),
-                append(110, N2, new Version(1, 1), "c1#1 write x=1"),
-                append(200, N1, new Version(1, 2), "c1#2 write x=2"),
+                append(100, N1, new Version(1, 1), write(1)),
+                append(110, N2, new Version(1, 1), write(1)),
+                append(200, N1, new Version(1, 2), write(2)),
                 new TraceEvent.Noted(SimTime.millis(300), N1, new Fact.Commit(2)),
                 new TraceEvent.Sent(SimTime.millis(590), 1, N1, N3, new Beat()),
-                append(600, N2, new Version(2, 2), "no-op"),
+                append(600, N2, new Version(2, 2), to -> to.word("no-op")),
                 role(600, N2, "leader", 2));
         Run.FaultReport split = new Run.FaultReport(
                 SimTime.millis(400),
@@ -89,8 +88,13 @@ public final class SampleMessages {
                 "It is lost.",
                 List.of(
                         new Verdict.Evidence(
-                                -1, SimTime.millis(300), "n1: committed 2@1 c1#2 write x=2"),
-                        new Verdict.Evidence(-1, SimTime.millis(600), "n2: leader in 2")));
+                                -1,
+                                SimTime.millis(300),
+                                "n1: committed 2@1 c1#2 write x=2",
+                                new TraceEvent.Noted(SimTime.millis(300), N1, new Fact.Commit(2)),
+                                new Version(1, 2)),
+                        Verdict.Evidence.of(new TraceEvent.Noted(
+                                SimTime.millis(600), N2, new Fact.Role("leader", 2)))));
         States states = new States(
                 List.of(
                         new States.Change(0, N1, "role", "leader"),
@@ -109,16 +113,13 @@ public final class SampleMessages {
                 List.of());
     }
 
-    private static TraceEvent append(long atMillis, NodeId node, Version entry, String words) {
+    private static TraceEvent append(long atMillis, NodeId node, Version entry, Described content) {
         return new TraceEvent.Noted(
-                SimTime.millis(atMillis), node, new Fact.Append(entry, new Words(words)));
+                SimTime.millis(atMillis), node, new Fact.Append(entry, content));
     }
 
-    private record Words(String words) implements Described {
-        @Override
-        public void describe(Description to) {
-            to.value(words);
-        }
+    private static Described write(long number) {
+        return to -> to.operation(new NodeId("c1"), number).value(new Command.Write("x", number));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
@@ -58,7 +59,7 @@ class LeaderSpanTest {
     }
 
     private static List<LeaderSpan> spans(TraceEvent... events) {
-        return LeaderSpan.of(new Trace(List.of(events), ""), 100);
+        return LeaderSpan.of(new ClusterTimeline(new Trace(List.of(events), "")), 100);
     }
 
     private static TraceEvent role(long at, NodeId node, String role, long term) {

@@ -8,6 +8,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.report.Blame.Suspect;
 import dev.anachron.spi.Message;
+import dev.anachron.trace.FaultType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,23 +23,23 @@ class BlameTextTest {
     /** Sets of faults by their places: {@code 0 1, 2} is the first two together, and the third. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            partition n1 | 0            | 0        | Without the partition the violation does not happen.
-            partition n1 | -            |          | The violation happens without any fault, too: \
+            PARTITION    | 0            | 0        | Without the partition the violation does not happen.
+            PARTITION    | -            |          | The violation happens without any fault, too: \
             the partition is not needed for it.
                          | -            |          | There was no fault: the violation comes without any.
-            pause n1, crash n2 | -      |          | The violation happens without any fault, too: \
+            PAUSE, CRASH       | -      |          | The violation happens without any fault, too: \
             none of the 2 is needed for it.
-            pause n1, crash n2 | -      | 1        | The violation happens without any fault, too. \
+            PAUSE, CRASH       | -      | 1        | The violation happens without any fault, too. \
             Yet it disappears if only the crash is left out.
-            pause n1, crash n2, loss of 1% | 1 | 1 | Without the crash the violation does not happen. \
+            PAUSE, CRASH, LOSS | 1 | 1 | Without the crash the violation does not happen. \
             The pause and the loss have nothing to do with it.
-            pause n1, crash n2 | 0 1    | 0, 1     | It takes the pause and the crash together: \
+            PAUSE, CRASH       | 0 1    | 0, 1     | It takes the pause and the crash together: \
             without either of them the violation does not happen.
-            pause n1, crash n2 | 0, 1   | 0 1      | Either the pause or the crash is enough: \
+            PAUSE, CRASH       | 0, 1   | 0 1      | Either the pause or the crash is enough: \
             the violation disappears only without both.
-            pause n1, crash n2, jam | 0, 1, 2 | 0 1 2 | Any one of the pause, the crash and the jam is \
+            PAUSE, CRASH, JAM | 0, 1, 2 | 0 1 2 | Any one of the pause, the crash and the jam is \
             enough: the violation disappears only without all of them.
-            pause n1, crash n2, jam | 0, 1 2 | 0 1, 0 2 | There are 2 ways to the violation, and each is \
+            PAUSE, CRASH, JAM | 0, 1 2 | 0 1, 0 2 | There are 2 ways to the violation, and each is \
             enough: the pause; and the crash and the jam. It disappears without the pause and the crash, \
             or without the pause and the jam.
             """)
@@ -95,15 +96,20 @@ class BlameTextTest {
 
     private static List<Suspect> suspects(String faults) {
         List<Suspect> suspects = new ArrayList<>();
-        for (String what : faults == null ? new String[0] : faults.split(", ")) {
+        for (String type : faults == null ? new String[0] : faults.split(", ")) {
             suspects.add(new Suspect(
                     suspects.size(),
                     new FaultReport(
                             SimTime.seconds(1),
                             SimTime.seconds(2),
-                            what,
+                            "a fault",
                             List.of(),
-                            new TreeMap<>())));
+                            List.of(),
+                            new TreeMap<>(),
+                            List.of(),
+                            0,
+                            0,
+                            FaultType.valueOf(type))));
         }
         return suspects;
     }

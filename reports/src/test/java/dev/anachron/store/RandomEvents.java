@@ -13,7 +13,9 @@ import dev.anachron.spi.Durable;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Timer;
-import dev.anachron.trace.Deed;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.FaultDescription;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 
@@ -45,6 +47,11 @@ final class RandomEvents {
     /** Something that says anything. */
     private record Saying(String type, List<Saying> parts, int token, long number, String word)
             implements Message, Timer, Durable {
+        @Override
+        public List<String> liveSessions() {
+            return token == 2 ? List.of(word, type) : List.of();
+        }
+
         @Override
         public void describe(Description to) {
             Version version = new Version(number, ~number);
@@ -82,12 +89,26 @@ final class RandomEvents {
         return switch (kind) {
             case 0 -> sent();
             case 1, 2 -> arrived(kind == 1);
-            case 3 -> new TraceEvent.TimerFired(nowNanos, nowNanos - late(), party(), saying(3));
-            case 4 -> new TraceEvent.Saved(nowNanos, party(), saying(3));
-            case 5 -> new TraceEvent.Invoked(nowNanos, operation(), party(), command());
+            case 3 ->
+                new TraceEvent.TimerFired(
+                        nowNanos,
+                        nowNanos - late(),
+                        party(),
+                        saying(3),
+                        random.nextInt(),
+                        random.nextInt());
+            case 4 -> new TraceEvent.Saved(nowNanos, party(), saying(3), random.nextInt());
+            case 5 ->
+                new TraceEvent.Invoked(nowNanos, operation(), party(), command(), random.nextInt());
             case 6 ->
                 new TraceEvent.Completed(
-                        nowNanos, operation(), party(), command(), word(), value());
+                        nowNanos,
+                        operation(),
+                        party(),
+                        command(),
+                        word(),
+                        value(),
+                        random.nextInt());
             case 7 ->
                 random.nextBoolean()
                         ? new TraceEvent.ClockChanged(nowNanos, party(), clock(), clock(), late())
@@ -95,15 +116,21 @@ final class RandomEvents {
                                 nowNanos,
                                 party(),
                                 CHANGES.get(random.nextInt(CHANGES.size())),
-                                random.nextBoolean() ? null : List.of(stored(), stored()));
+                                random.nextBoolean() ? null : List.of(stored(), stored()),
+                                operation());
             case 8 ->
                 new TraceEvent.FaultChanged(
                         nowNanos,
                         operation(),
                         random.nextBoolean(),
                         word(),
-                        new Deed(List.of(party(), party()), word(), random.nextBoolean()));
-            default -> new TraceEvent.Noted(nowNanos, party(), fact(kind));
+                        new FaultDescription(
+                                List.of(FaultType.values())
+                                        .get(random.nextInt(FaultType.values().length)),
+                                List.of(party(), party()),
+                                word(),
+                                random.nextBoolean()));
+            default -> new TraceEvent.Noted(nowNanos, party(), fact(kind), random.nextInt());
         };
     }
 
@@ -122,7 +149,8 @@ final class RandomEvents {
         Message message = sent.isEmpty() || random.nextInt(4) > 0
                 ? saying(3)
                 : sent.get(sent.size() - 1).message();
-        TraceEvent.Sent one = new TraceEvent.Sent(nowNanos, id, party(), party(), message);
+        TraceEvent.Sent one =
+                new TraceEvent.Sent(nowNanos, id, party(), party(), message, random.nextInt());
         sent.add(one);
         return one;
     }
@@ -132,8 +160,21 @@ final class RandomEvents {
         Message message = random.nextInt(8) == 0 ? saying(2) : one.message();
         return delivered
                 ? new TraceEvent.Delivered(
-                        nowNanos, nowNanos - late(), one.id(), one.from(), one.to(), message)
-                : new TraceEvent.Dropped(nowNanos, one.id(), one.from(), one.to(), message, word());
+                        nowNanos,
+                        nowNanos - late(),
+                        one.id(),
+                        one.from(),
+                        one.to(),
+                        message,
+                        random.nextInt(),
+                        random.nextBoolean() ? null : disturbance())
+                : new TraceEvent.Dropped(
+                        nowNanos, one.id(), one.from(), one.to(), message, word(), disturbance());
+    }
+
+    private Disturbance disturbance() {
+        List<Disturbance.Effect> effects = List.of(Disturbance.Effect.values());
+        return new Disturbance(effects.get(random.nextInt(effects.size())), operation());
     }
 
     private Fact fact(int kind) {
@@ -142,7 +183,13 @@ final class RandomEvents {
         return switch (kind) {
             case 9 ->
                 switch (random.nextInt(3)) {
-                    case 0 -> new Fact.Role(word(), word(), number());
+                    case 0 ->
+                        new Fact.Role(
+                                word(),
+                                word(),
+                                number(),
+                                random.nextBoolean(),
+                                random.nextBoolean());
                     case 1 -> new Fact.Voted(party(), word(), number());
                     default ->
                         new Fact.Ring(List.of(Fact.Ring.Step.values()).get(random.nextInt(3)));

@@ -43,9 +43,11 @@ class TraceStoresTest {
         seen.add(JsonLines.line(event));
         if (event instanceof TraceEvent.Sent sent) {
             seen.add(sent.message().type());
+            seen.add(sent.message().liveSessions());
             content(sent.message(), seen);
         } else if (event instanceof TraceEvent.Delivered delivered) {
             seen.add(delivered.message().type());
+            seen.add(delivered.message().liveSessions());
             seen.add(delivered.arrivedNanos());
             content(delivered.message(), seen);
         } else if (event instanceof TraceEvent.Dropped dropped) {

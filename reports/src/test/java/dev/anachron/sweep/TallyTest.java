@@ -3,6 +3,7 @@ package dev.anachron.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.anachron.scenario.Expectation.Written;
 import dev.anachron.sweep.RunLine.Failed;
 import dev.anachron.sweep.RunLine.How;
 import dev.anachron.sweep.RunLine.Ran;
@@ -24,8 +25,8 @@ class TallyTest {
             "base",
             List.of(),
             List.of(
-                    new Cell.Expected("linearizable: holds", false),
-                    new Cell.Expected("stale-reads: > 0", true)));
+                    new Cell.Expected(Written.read("linearizable: holds"), false),
+                    new Cell.Expected(Written.read("stale-reads: > 0"), true)));
 
     private final Tally tally = new Tally(CELL);
 

@@ -2,6 +2,8 @@ package dev.anachron.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.base.Digits;
+import dev.anachron.json.JsonValue;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +117,6 @@ class ResultJsonTest {
         "Infinity, null",
     })
     void aNumberIsWrittenInPlainDecimals(double number, String text) {
-        assertThat(Json.line(Json.decimal(number, 6))).isEqualTo(text);
+        assertThat(JsonValue.of(Digits.rounded(number, 6)).line()).isEqualTo(text);
     }
 }

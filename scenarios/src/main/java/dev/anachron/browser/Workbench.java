@@ -74,7 +74,7 @@ public final class Workbench {
 
     /** The body of the report, and its films. */
     public Page page(Request request) throws InvalidScenarioException {
-        PageView page = PageView.of(report(request, true), FilmJson::of);
+        PageView page = PageView.of(Runs.shown(report(request, true)), FilmJson::of);
         return new Page(
                 ReportPage.body(page),
                 Embedded.knobs(knobs(request)).pretty(),
@@ -144,11 +144,11 @@ public final class Workbench {
         return problems.pretty();
     }
 
-    private Report report(Request request, boolean shown) throws InvalidScenarioException {
+    private Report report(Request request, boolean forPage) throws InvalidScenarioException {
         Loaded loaded = ScenarioLoader.load(request.source(), request.overrides());
         events = 0;
         long watched =
-                shown ? PageView.eventsOfEach(loaded.scenario().variants().size()) : 0;
+                forPage ? PageView.eventsOfEach(loaded.scenario().variants().size()) : 0;
         return Runs.report(
                 loaded.scenario(),
                 (setup, seed) -> Simulation.of(setup, seed)
@@ -157,8 +157,10 @@ public final class Workbench {
                         .run(),
                 Progress.NONE,
                 UnaryOperator.identity(),
-                shown,
-                new Runs.Maker(request.version(), command(request, loaded)));
+                new Runs.Maker(
+                        request.version(),
+                        command(request, loaded, request.variants()),
+                        command(request, loaded, List.of())));
     }
 
     private void oversee(long happened) {
@@ -168,10 +170,10 @@ public final class Workbench {
         }
     }
 
-    private static String command(Request request, Loaded loaded) {
+    private static String command(Request request, Loaded loaded, List<String> variants) {
         String name = request.name().isEmpty() ? loaded.scenario().name() : request.name();
         String start = "anachron run " + Shell.quoted(name) + " --seed "
                 + loaded.scenario().seed();
-        return Shell.command(start, request.variants(), request.sets());
+        return Shell.command(start, variants, request.sets());
     }
 }

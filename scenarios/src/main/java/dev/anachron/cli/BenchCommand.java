@@ -1,5 +1,8 @@
 package dev.anachron.cli;
 
+import dev.anachron.base.Digits;
+import dev.anachron.json.JsonArray;
+import dev.anachron.json.JsonObject;
 import dev.anachron.run.bench.Benchmark;
 import dev.anachron.run.bench.Measured;
 import dev.anachron.run.bench.SweepTiming;
@@ -15,8 +18,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code anachron bench}: measures the speed of the simulation on this machine. */
 @Command(
@@ -146,8 +147,7 @@ final class BenchCommand implements Callable<Integer> {
     /** A class of its own, so that only {@code --json} loads Jackson. */
     private static final class Document {
         static String of(Scaling scaling) {
-            JsonMapper mapper = JsonMapper.shared();
-            ObjectNode document = mapper.createObjectNode();
+            JsonObject document = new JsonObject();
             MadeBy.put(document, Version.text());
             document.put("java", Runtime.version().toString());
             document.put("processors", Runtime.getRuntime().availableProcessors());
@@ -157,24 +157,24 @@ final class BenchCommand implements Callable<Integer> {
             document.put("runsPerSecondOnOneAtBest", Math.round(scaling.aloneAtBest()));
             document.put("runsPerSecondOnAll", Math.round(scaling.together()));
             document.put("runsPerSecondOnAllAtBest", Math.round(scaling.togetherAtBest()));
-            document.put("gain", Math.round(scaling.gain() * 1000) / 1000.0);
-            document.put("plainGain", Math.round(scaling.plainGain() * 1000) / 1000.0);
-            return mapper.writeValueAsString(document);
+            document.put("gain", Digits.rounded(scaling.gain(), 3));
+            document.put("plainGain", Digits.rounded(scaling.plainGain(), 3));
+            return document.line();
         }
 
         static String of(List<Measured> all) {
-            JsonMapper mapper = JsonMapper.shared();
-            ObjectNode document = mapper.createObjectNode();
+            JsonObject document = new JsonObject();
             MadeBy.put(document, Version.text());
             document.put("java", Runtime.version().toString());
             document.put("os", System.getProperty("os.name"));
             document.put("arch", System.getProperty("os.arch"));
             document.put("processors", Runtime.getRuntime().availableProcessors());
-            all.forEach(measured -> fill(document.withArray("scenarios").addObject(), measured));
-            return mapper.writeValueAsString(document);
+            JsonArray scenarios = document.putArray("scenarios");
+            all.forEach(measured -> fill(scenarios.addObject(), measured));
+            return document.line();
         }
 
-        private static void fill(ObjectNode one, Measured measured) {
+        private static void fill(JsonObject one, Measured measured) {
             one.put("name", measured.benchmark().name());
             one.put("seed", measured.benchmark().seed());
             one.put("traceHash", measured.run().trace().hash());
@@ -184,7 +184,7 @@ final class BenchCommand implements Callable<Integer> {
             one.put("eventsPerSecond", Math.round(measured.eventsPerSecond()));
             one.put("messagesPerSecond", Math.round(measured.messagesPerSecond()));
             one.put("operationsPerSecond", Math.round(measured.operationsPerSecond()));
-            one.put("plainQueues", Math.round(measured.plainQueues() * 1000) / 1000.0);
+            one.put("plainQueues", Digits.rounded(measured.plainQueues(), 3));
         }
     }
 }

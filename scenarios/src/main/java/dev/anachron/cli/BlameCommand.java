@@ -75,7 +75,9 @@ final class BlameCommand implements Callable<Integer> {
                 + " " + terminal().bad("violated"));
         line("  " + BlameText.of(blame));
         for (int suspect = 0; suspect < blame.suspects().size(); suspect++) {
-            String role = blame.needs(suspect) ? "needed   " : "innocent ";
+            int one = suspect;
+            boolean always = blame.enough().stream().allMatch(way -> way.isEmpty() || way.contains(one));
+            String role = !blame.needs(suspect) ? "innocent " : always ? "needed   " : "one of   ";
             line("    " + role + " " + told(blame.suspects().get(suspect).fault()));
         }
         Missed missed = blame.missed();

@@ -1,7 +1,10 @@
 package dev.anachron.cli;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
+import dev.anachron.json.JsonArray;
+import dev.anachron.json.JsonObject;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
 import dev.anachron.report.Judged.Finding;
@@ -16,7 +19,6 @@ import dev.anachron.store.TraceStores;
 import dev.anachron.write.MadeBy;
 import dev.anachron.write.Rendering;
 import dev.anachron.write.ResultFolder;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -31,9 +33,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code anachron explore}: tries every order of messages, timeouts and crashes instead of one run.
@@ -307,18 +306,18 @@ final class ExploreCommand implements Callable<Integer> {
     private static final class Json {
         static String of(
                 ExploreCommand command, Loaded loaded, Explored explored, @Nullable Path folder) {
-            ObjectNode node = JsonMapper.shared().createObjectNode();
+            JsonObject node = new JsonObject();
             node.put("format", 1);
             MadeBy.put(node, Version.text());
             node.put("scenario", loaded.scenario().name());
             node.put("variant", variant(loaded));
             node.put("seed", loaded.scenario().seed());
-            node.put("afterMillis", BigDecimal.valueOf(command.after, 6).stripTrailingZeros());
+            node.put("afterMillis", Digits.millis(command.after));
             node.put("timeouts", command.timeouts);
             node.put("crashes", command.crashes);
             Stage stage = command.stage;
             if (stage != null) {
-                ArrayNode upgraded = node.put("version", stage.version()).putArray("upgraded");
+                JsonArray upgraded = node.put("version", stage.version()).putArray("upgraded");
                 stage.upgraded().forEach(one -> upgraded.add(one.name()));
             }
             node.put("end", explored.end().name().toLowerCase(Locale.ROOT));
@@ -328,13 +327,13 @@ final class ExploreCommand implements Callable<Integer> {
             node.put("tested", explored.tested());
             Counterexample found = explored.counterexample();
             if (found != null) {
-                ObjectNode example = node.putObject("counterexample");
+                JsonObject example = node.putObject("counterexample");
                 example.put("promise", found.promise());
-                ArrayNode steps = example.putArray("steps");
+                JsonArray steps = example.putArray("steps");
                 found.steps().forEach(steps::add);
                 example.put("result", folder == null ? null : folder.toString());
             }
-            return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(node);
+            return node.pretty().stripTrailing();
         }
     }
 

@@ -10,15 +10,16 @@ import dev.anachron.histories.ReadHistory;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged.Finding;
-
+import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Expresses verdicts in the terms of the history's file. Some objects are checked as equivalent
@@ -26,41 +27,21 @@ import java.util.stream.Stream;
  * says acquire and release.
  */
 final class FileWords {
-    private static final Map<ObjectType, Map<Pattern, String>> WORDS = Map.of(
-            ObjectType.LOCK,
-            words(
-                    "put-if-absent (\\S+?)=\\S*[^\\s,;:.]( → true)?", "acquire $1",
-                    "cas (\\S+?)=\\[.*? nil\\]( → true)?", "release $1",
-                    "delete (\\S+)", "release $1",
-                    "deleting it", "releasing it"),
-            ObjectType.UNORDERED_QUEUE,
-            words(
-                    "enqueue (.+?)=\\1", "enqueue $1",
-                    "dequeue (.+?) → \\1", "dequeue → $1"),
-            ObjectType.UNIQUE_IDS,
-            words("put-if-absent (.+?)=\\d+( → true)?", "generate → $1"));
-
     private final ReadHistory read;
-    private final Map<Pattern, String> words;
 
     /** Prepares the terms for a history. */
     FileWords(ReadHistory read) {
         this.read = read;
-        this.words = WORDS.getOrDefault(read.type(), Map.of());
-    }
-
-    private static Map<Pattern, String> words(String... pairs) {
-        Map<Pattern, String> words = new LinkedHashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            words.put(Pattern.compile(pairs[i]), pairs[i + 1]);
-        }
-        return words;
     }
 
     Finding said(Finding finding) {
         Verdict verdict = finding.verdict();
-        String hint = verdict.status() == Status.INVALID ? hint(verdict) : "";
-        if (words.isEmpty() && hint.isEmpty()) {
+        if (verdict.status() != Status.INVALID) {
+            return finding;
+        }
+        SortedMap<String, String> terms = terms(verdict);
+        String hint = hint(verdict);
+        if (terms.isEmpty() && hint.isEmpty()) {
             return finding;
         }
         return new Finding(
@@ -68,20 +49,72 @@ final class FileWords {
                 finding.promise(),
                 new Verdict(
                         verdict.status(),
-                        said(verdict.reason()) + hint,
+                        said(verdict.reason(), terms) + hint,
                         verdict.evidence().stream()
                                 .map(piece -> new Evidence(
-                                        piece.operation(), piece.atNanos(), said(piece.text())))
+                                        piece.operation(),
+                                        piece.atNanos(),
+                                        said(piece.text(), terms)))
                                 .toList(),
                         verdict.tested()));
     }
 
-    private String said(String text) {
+    private static String said(String text, SortedMap<String, String> terms) {
         String said = text;
-        for (Map.Entry<Pattern, String> word : words.entrySet()) {
-            said = word.getKey().matcher(said).replaceAll(word.getValue());
+        for (Map.Entry<String, String> term : terms.entrySet()) {
+            said = said.replace(term.getKey(), term.getValue());
         }
         return said;
+    }
+
+    /**
+     * The file's terms for the operations on the objects of a proof, by the texts of their
+     * equivalents. A text comes before every text with which it begins.
+     */
+    private SortedMap<String, String> terms(Verdict verdict) {
+        Set<String> keys = shown(verdict).stream()
+                .map(operation -> operation.command().key())
+                .collect(Collectors.toSet());
+        SortedMap<String, String> terms = new TreeMap<>(Comparator.reverseOrder());
+        for (Operation operation : read.history().operations()) {
+            String term = keys.contains(operation.command().key()) ? term(operation) : null;
+            if (term == null) {
+                continue;
+            }
+            if (!(operation.command() instanceof Command.Dequeue)) {
+                terms.put(operation.command().text(), term);
+            }
+            if (operation.ok() && !operation.value().equals(Value.of(false))) {
+                terms.put(operation.textWithoutClient(), term);
+            }
+        }
+        return terms;
+    }
+
+    /** The file's term for an operation; null if the checkers use the same. */
+    private @Nullable String term(Operation operation) {
+        Command command = operation.command();
+        String key = command.key();
+        boolean takes = command instanceof Command.PutIfAbsent;
+        boolean frees = command instanceof Command.Delete
+                || (command instanceof Command.CompareAndSet swap
+                        && swap.value().equals(Value.NIL));
+        boolean puts = command instanceof Command.Enqueue && command.argument().equals(key);
+        boolean gets =
+                command instanceof Command.Dequeue && operation.value().text().equals(key);
+        return switch (read.type()) {
+            case LOCK -> takes ? "acquire " + key : frees ? "release " + key : null;
+            case UNORDERED_QUEUE -> puts ? "enqueue " + key : gets ? "dequeue → " + key : null;
+            case UNIQUE_IDS -> takes ? "generate → " + key : null;
+            default -> null;
+        };
+    }
+
+    private List<Operation> shown(Verdict verdict) {
+        return verdict.evidence().stream()
+                .filter(piece -> piece.operation() >= 0)
+                .map(piece -> read.history().operation(piece.operation()))
+                .toList();
     }
 
     /** A hint for a history that was probably interpreted in a wrong way. */
@@ -90,10 +123,7 @@ final class FileWords {
             return " (That is for a queue that keeps its order; --model unordered-queue is for one that does"
                     + " not.)";
         }
-        List<Operation> shown = verdict.evidence().stream()
-                .filter(piece -> piece.operation() >= 0)
-                .map(piece -> read.history().operation(piece.operation()))
-                .toList();
+        List<Operation> shown = shown(verdict);
         return Stream.concat(
                         shown.stream().flatMap(this::failed),
                         shown.stream().filter(this::mayBeInitial).map(FileWords::initial))

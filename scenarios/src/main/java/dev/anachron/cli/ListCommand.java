@@ -1,5 +1,7 @@
 package dev.anachron.cli;
 
+import dev.anachron.json.JsonArray;
+import dev.anachron.json.JsonObject;
 import dev.anachron.library.Library;
 import dev.anachron.load.Heading;
 import dev.anachron.load.Nearest;
@@ -11,9 +13,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code anachron list}: lists the catalogue. */
 @Command(name = "list", description = "Lists the scenarios of the catalogue.")
@@ -72,16 +71,15 @@ final class ListCommand implements Callable<Integer> {
     /** A class of its own, so that only {@code --json} loads Jackson. */
     private static final class Array {
         static String of(List<Heading> found) {
-            JsonMapper mapper = JsonMapper.shared();
-            ArrayNode array = mapper.createArrayNode();
+            JsonArray array = new JsonArray();
             for (Heading scenario : found) {
-                ObjectNode one = array.addObject();
+                JsonObject one = array.addObject();
                 one.put("name", scenario.name());
                 one.put("question", scenario.question());
-                ArrayNode tags = one.putArray("tags");
+                JsonArray tags = one.putArray("tags");
                 scenario.tags().forEach(tags::add);
             }
-            return mapper.writeValueAsString(array);
+            return array.line();
         }
     }
 }

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -95,8 +96,10 @@ final class RunCommand implements Callable<Integer> {
                     Runs.Simulator.keeping(stores),
                     headline,
                     this::explained,
-                    false,
-                    new Runs.Maker(Version.text(), command(loaded)));
+                    new Runs.Maker(
+                            Version.text(),
+                            command(loaded, arguments.variants),
+                            command(loaded, List.of())));
             return write(report, loaded, headline);
         }
     }
@@ -145,8 +148,8 @@ final class RunCommand implements Callable<Integer> {
         return odds ? Futures.of(missed) : missed;
     }
 
-    private String command(Loaded loaded) {
-        return arguments.command("run", loaded.scenario().seed())
+    private String command(Loaded loaded, List<String> variants) {
+        return arguments.command("run", loaded.scenario().seed(), variants)
                 + (blameMessages ? " --blame-messages" : blame ? " --blame" : "")
                 + (odds ? " --odds" : "");
     }
@@ -162,7 +165,7 @@ final class RunCommand implements Callable<Integer> {
         if (noReport) {
             ResultWriter.write(report, loaded, request, folder, Rendering.NOTHING);
         } else {
-            writeWithPage(report, loaded, request, folder);
+            showAndWrite(report, loaded, request, folder);
         }
         headline.rests();
         if (json) {
@@ -178,11 +181,15 @@ final class RunCommand implements Callable<Integer> {
         };
     }
 
-    /** A report needs more memory than the run. Without enough of it, the run is kept nevertheless. */
-    private void writeWithPage(Report report, Loaded loaded, String request, Path folder)
+    /**
+     * Repeats the runs for the states that the page shows, then writes. This needs more memory than the run. Without
+     * enough of it, the run is kept nevertheless.
+     */
+    private void showAndWrite(Report report, Loaded loaded, String request, Path folder)
             throws CannotWriteException {
         try {
-            ResultWriter.write(Runs.shown(report), loaded, request, folder, charts.rendering());
+            Report shown = Runs.shown(report);
+            ResultWriter.write(shown, loaded, request, folder, charts.rendering());
         } catch (OutOfMemoryError e) {
             ResultWriter.write(report, loaded, "", folder, Rendering.NOTHING);
             throw new CannotWriteException("the report needs " + Main.tooMuchMemory()

@@ -71,8 +71,8 @@ final class ScenarioArguments {
     }
 
     /** The command that repeats the run, quoted for a shell. */
-    String command(String verb, long usedSeed) {
+    String command(String verb, long usedSeed, List<String> selected) {
         String start = "anachron " + verb + " " + Shell.quoted(scenario) + " --seed " + usedSeed;
-        return Shell.command(start, variants, sets);
+        return Shell.command(start, selected, sets);
     }
 }

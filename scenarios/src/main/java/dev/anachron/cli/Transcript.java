@@ -324,19 +324,22 @@ final class Transcript {
     }
 
     private static String came(Judged judged, Met met) {
-        if (met.measured().equals(Judgement.NOTHING)) {
-            return "there is " + met.measured();
+        String subject = met.expectation().subject();
+        if (met.expectation().demand().aboutNumber()) {
+            boolean nothing = Double.isNaN(judged.measure(subject));
+            return (nothing ? "there is " : "it is ") + Judgement.shown(judged, met);
         }
-        return met.measured().equals(Judgement.word(Status.VALID))
-                ? "it " + met.measured()
-                : "it is " + Judgement.shown(judged, met);
+        boolean holds = judged.findings().stream()
+                .anyMatch(one ->
+                        one.checker().equals(subject) && one.verdict().status() == Status.VALID);
+        return (holds ? "it " : "it is ") + met.measured();
     }
 
     private static String asExpected(Judged judged, Met met) {
         Expectation expectation = met.expectation();
         return expectation.demand().aboutNumber()
                 ? expectation.subject() + " " + Judgement.shown(judged, met) + " ("
-                        + expectation.text().substring(expectation.subject().length() + 2) + ")"
+                        + expectation.written().demand() + ")"
                 : expectation.subject() + " " + met.measured();
     }
 

@@ -81,14 +81,14 @@ public final class HistoryFile {
             throws IOException, MalformedException, IllFormedHistoryException {
         Characters characters = new Characters(in);
         if (recognised.layout() == Recognition.Layout.OPERATIONS) {
-            JsonHistory json = new JsonHistory(characters, as.type(), findings);
-            List<Operation> operations = json.read();
+            JsonHistory json = JsonHistory.of(as.type());
+            json.read(characters, findings);
             return settled(
                     recognised.format(),
                     as.type(),
                     false,
                     null,
-                    new History(operations, json.circumstances()),
+                    new History(json.operations(), json.circumstances()),
                     json.lines(),
                     null);
         }

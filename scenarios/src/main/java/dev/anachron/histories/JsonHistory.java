@@ -1,5 +1,6 @@
 package dev.anachron.histories;
 
+import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -17,8 +18,11 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +44,9 @@ final class JsonHistory {
     /** A comment, or a mark around code in Markdown. */
     private static final Pattern NOTE = Pattern.compile("^\\s*(?:```|//|#)");
 
-    private final Characters in;
     private final ObjectType type;
-    private final Findings findings;
+    private final boolean transactions;
+    private final SortedSet<Integer> aborted = new TreeSet<>();
     private final List<Operation> operations = new ArrayList<>();
     private final Map<String, NodeId> parties = new HashMap<>();
     private final Map<String, String> keys = new HashMap<>();
@@ -68,6 +72,13 @@ final class JsonHistory {
             return node.hasNonNull("value");
         }
 
+        JsonNode required(String field) throws MalformedException {
+            if (!node.has(field)) {
+                throw wrong(field, "this has no '" + field + "'");
+            }
+            return node.path(field);
+        }
+
         long number(String field) throws MalformedException {
             JsonNode value = node.path(field);
             if (!value.canConvertToLong()) {
@@ -85,13 +96,23 @@ final class JsonHistory {
         }
     }
 
-    JsonHistory(Characters in, ObjectType type, Findings findings) {
-        this.in = in;
+    private JsonHistory(ObjectType type, boolean transactions) {
         this.type = type;
-        this.findings = findings;
+        this.transactions = transactions;
     }
 
-    List<Operation> read() throws IOException, MalformedException {
+    /** For operations on objects of this type. */
+    static JsonHistory of(ObjectType type) {
+        return new JsonHistory(type, false);
+    }
+
+    /** For the transactions of a run. */
+    static JsonHistory ofTransactions() {
+        return new JsonHistory(ObjectType.AUTO, true);
+    }
+
+    /** Reads all lines, skips remarks, and continues after a problem. */
+    void read(Characters in, Findings findings) throws IOException, MalformedException {
         while (in.peek() != Characters.END && !findings.full()) {
             int number = in.line();
             String text = in.restOfLine();
@@ -99,19 +120,40 @@ final class JsonHistory {
                 continue;
             }
             try {
-                Line line = new Line(text, number, object(text, number));
-                Operation operation = operation(line);
-                check(operation, line);
-                if (operations.isEmpty()) {
-                    circumstances = circumstances(line);
-                }
-                operations.add(operation);
-                lines.add(number);
+                take(text, number, in.peek() == Characters.END);
             } catch (MalformedException e) {
                 findings.add(e);
             }
         }
+    }
+
+    /**
+     * Reads one line.
+     *
+     * @param endsFile whether the file ends with it, and so may have been cut off
+     */
+    void take(String text, int number, boolean endsFile) throws MalformedException {
+        Line line = new Line(text, number, object(text, number, endsFile));
+        Operation operation = operation(line);
+        check(operation, line);
+        if (operations.isEmpty()) {
+            circumstances = circumstances(line);
+        }
+        if (transactions && line.node().path("aborted").asBoolean(false)) {
+            aborted.add(operation.id());
+        }
+        operations.add(operation);
+        lines.add(number);
+    }
+
+    /** The operations, after the last line. */
+    List<Operation> operations() {
         return settled(operations);
+    }
+
+    /** The transactions without an answer that the store aborted. */
+    SortedSet<Integer> aborted() {
+        return aborted;
     }
 
     private static Circumstances circumstances(Line line) throws MalformedException {
@@ -127,7 +169,8 @@ final class JsonHistory {
         return circumstances;
     }
 
-    private JsonNode object(String text, int number) throws MalformedException {
+    private static JsonNode object(String text, int number, boolean last)
+            throws MalformedException {
         try {
             JsonNode node = JsonTree.strict(text);
             if (!node.isObject()) {
@@ -140,7 +183,7 @@ final class JsonHistory {
             throw new MalformedException(
                     number,
                     location == null ? 1 : Math.max(1, location.getColumnNr()),
-                    what(e, in.peek() == Characters.END));
+                    what(e, last));
         }
     }
 
@@ -184,7 +227,7 @@ final class JsonHistory {
     }
 
     private Operation operation(Line line) throws MalformedException {
-        Command command = command(line);
+        Command command = transactions ? transaction(line) : command(line);
         Outcome outcome = outcome(line);
         boolean never = line.node().path("returnedNanos").isNull();
         if (never && outcome == Outcome.OK) {
@@ -201,7 +244,9 @@ final class JsonHistory {
                 line.number("invokedNanos"),
                 never ? SimTime.NEVER : line.number("returnedNanos"),
                 outcome,
-                outcome == Outcome.OK ? value(command, line) : Value.NIL,
+                transactions
+                        ? actions(line)
+                        : outcome == Outcome.OK ? value(command, line) : Value.NIL,
                 version(line, "version"),
                 version(line, "position"),
                 servedBy.isString() ? party(servedBy.stringValue()) : null);
@@ -297,6 +342,31 @@ final class JsonHistory {
             case DEQUEUE -> new Command.Dequeue(key);
             case DRAIN, GENERATE, TRANSACTION -> throw new AssertionError("refused before");
         };
+    }
+
+    private static Command transaction(Line line) throws MalformedException {
+        return new Command.Transaction(
+                line.node().hasNonNull("argument")
+                        ? StoredTransactions.statements(line.string("argument"))
+                        : List.of());
+    }
+
+    /** What a transaction read and wrote, which an aborted one has, too. */
+    private static Value actions(Line line) throws MalformedException {
+        if (line.required("value").isNull()) {
+            return Value.NIL;
+        }
+        List<Action> actions = new ArrayList<>();
+        for (JsonNode node : line.required("value")) {
+            Line one = new Line(line.text(), line.number(), node);
+            actions.add(new Action(
+                    Action.Kind.valueOf(one.string("did").toUpperCase(Locale.ROOT)),
+                    one.string("key"),
+                    value(one.required("value"), line),
+                    node.has("version") ? one.number("version") : 0,
+                    node.has("writer") ? one.string("writer") : ""));
+        }
+        return new Value.Actions(actions);
     }
 
     /** The argument, which is EDN in a JSON text. */

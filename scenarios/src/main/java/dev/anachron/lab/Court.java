@@ -104,13 +104,12 @@ final class Court {
     private static String told(Loaded loaded, String promise) {
         long seed = loaded.scenario().seed();
         try (TraceStores stores = TraceStores.temporary()) {
-            Report report = Runs.report(
+            Report report = Runs.shown(Runs.report(
                     loaded.scenario(),
                     Runs.Simulator.keeping(stores),
                     Progress.NONE,
                     judged -> judged,
-                    true,
-                    new Runs.Maker("", "a test"));
+                    new Runs.Maker("", "a test")));
             Judged judged = report.variants().get(0);
             Finding finding = judged.findings().stream()
                     .filter(one -> one.checker().equals(promise))

@@ -1,9 +1,11 @@
 package dev.anachron.load;
 
+import dev.anachron.client.Client;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.SessionMessage;
+import dev.anachron.spi.Timer;
 
 import java.util.Arrays;
 import java.util.List;
@@ -21,19 +23,31 @@ final class MessageTypes {
     /** The known types; empty if the protocol is unknown or declares none. */
     private final List<String> known;
 
-    /** The name of the protocol; empty if it is unknown. */
-    private final String protocol;
+    /** The same for timers. */
+    private final List<String> timers;
 
-    private MessageTypes(Problems problems, List<String> known, String protocol) {
+    private MessageTypes(Problems problems, List<String> known, List<String> timers) {
         this.problems = problems;
         this.known = known;
-        this.protocol = protocol;
+        this.timers = timers;
     }
 
     static MessageTypes of(Protocol protocol, Problems problems) {
-        List<String> own = ofNodes(protocol);
-        List<String> all = Stream.concat(own.stream(), OF_CLIENTS.stream()).toList();
-        return new MessageTypes(problems, own.isEmpty() ? List.of() : all, protocol.name());
+        return new MessageTypes(
+                problems,
+                both(ofNodes(protocol), OF_CLIENTS),
+                both(names(protocol.timers()), names(Client.TIMERS)));
+    }
+
+    private static List<String> both(List<String> ofNodes, List<String> ofClients) {
+        return ofNodes.isEmpty()
+                ? List.of()
+                : Stream.concat(ofNodes.stream(), ofClients.stream()).toList();
+    }
+
+    /** The names of timers, in the order of their declaration; those of a sealed interface are sorted. */
+    static List<String> names(List<Class<? extends Timer>> timers) {
+        return timers.stream().flatMap(type -> records(type).sorted()).toList();
     }
 
     /**
@@ -57,7 +71,7 @@ final class MessageTypes {
     }
 
     static MessageTypes unknown(Problems problems) {
-        return new MessageTypes(problems, List.of(), "");
+        return new MessageTypes(problems, List.of(), List.of());
     }
 
     /** Reports a type that no message has. */
@@ -69,6 +83,10 @@ final class MessageTypes {
 
     /** Reports a type that no timer of the protocol has. */
     void checkTimer(Place place, String type) {
-        TimerTypes.check(protocol, place, type, problems);
+        if (!timers.isEmpty() && !timers.contains(type)) {
+            problems.addUnlessLenient(
+                    place,
+                    "unknown timer " + Text.quoted(type) + Nearest.expectation(type, timers));
+        }
     }
 }

@@ -6,6 +6,8 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.guest.Guest;
 import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.json.JsonObject;
+import dev.anachron.json.JsonValue;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
@@ -100,13 +102,14 @@ final class ProgramNode implements Node {
         setClocks();
         tell(
                 STARTER,
-                "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\""
-                        + context.self().name() + "\",\"node_ids\":"
-                        + Topology.names(context.nodes()) + "}");
+                Speech.body("init")
+                        .put("msg_id", 1)
+                        .put("node_id", context.self().name())
+                        .set("node_ids", Topology.names(context.nodes())));
         act(program().untilQuiet(), out);
         if (speech == Speech.BROADCAST) {
             String names = context.settings().choice(ProgramProtocol.TOPOLOGY);
-            tell(STARTER, "{" + Topology.message(names, context.nodes()) + ",\"msg_id\":2}");
+            tell(STARTER, Topology.message(names, context.nodes()).put("msg_id", 2));
         }
         rest(out);
     }
@@ -115,18 +118,16 @@ final class ProgramNode implements Node {
     public void onMessage(NodeId from, Message message, Outbox out) {
         setClocks();
         if (message instanceof Request request) {
-            String fields = speech.ask(request.command());
-            if (fields == null) {
+            JsonObject body = speech.ask(request.command());
+            if (body == null) {
                 throw new MisbehavedProgramException("Maelstrom's workload '" + speech.text
                         + "' has no request for '" + request.command().text()
                         + "'; expected clients with workload: " + speech.example());
             }
             run.asks(request);
-            tell(from(request), "{" + fields + ",\"msg_id\":" + request.serial() + "}");
+            tell(from(request), body.put("msg_id", request.serial()));
         } else if (message instanceof Letter letter) {
-            tell(
-                    letter.source() == null ? from.name() : letter.source(),
-                    letter.body().written());
+            tell(letter.source() == null ? from.name() : letter.source(), letter.body());
         } else {
             return; // Maelstrom has no instructions of operators
         }
@@ -141,7 +142,7 @@ final class ProgramNode implements Node {
     public void onTimer(Timer timer, Outbox out) {
         setClocks();
         if (timer instanceof Served answer) {
-            tell(answer.service(), answer.body().written());
+            tell(answer.service(), answer.body());
         } else {
             wakesAtNanos = Long.MAX_VALUE;
             program().wake();
@@ -157,11 +158,14 @@ final class ProgramNode implements Node {
         return Objects.requireNonNull(program);
     }
 
-    private void tell(String from, String body) {
+    private void tell(String from, JsonValue body) {
         handled++;
         program()
-                .tell("{\"src\":\"" + from + "\",\"dest\":\"" + context.self().name()
-                        + "\",\"body\":" + body + "}");
+                .tell(new JsonObject()
+                        .put("src", from)
+                        .put("dest", context.self().name())
+                        .set("body", body)
+                        .line());
     }
 
     /** Lets the program run until it waits, and sends its messages. */
@@ -172,7 +176,7 @@ final class ProgramNode implements Node {
                 throw new MisbehavedProgramException("the program sends itself messages without"
                         + " end; so far " + told + " at this moment");
             }
-            tell(context.self().name(), toSelf.remove().body().written());
+            tell(context.self().name(), toSelf.remove().body());
             act(program().untilQuiet(), out);
         }
         if (Long.bitCount(handled) == 1) { // not every time, since these checks are slow
@@ -264,18 +268,15 @@ final class ProgramNode implements Node {
     }
 
     private void serve(String service, RawObject request, Outbox out) {
-        String fields =
+        JsonObject answer =
                 run.services.answer(service, context.self().name(), request, context.random());
         String id = request.raw("msg_id");
-        try {
-            RawObject answer =
-                    RawObject.of("{" + fields + (id == null ? "" : ",\"in_reply_to\":" + id) + "}");
-            out.setTimer(
-                    new Served(++served, service, answer),
-                    context.settings().duration(ProgramProtocol.SERVICE_LATENCY));
-        } catch (RawObject.MalformedException e) {
-            throw new IllegalStateException(e);
+        if (id != null) {
+            answer.set("in_reply_to", JsonValue.raw(id));
         }
+        out.setTimer(
+                new Served(++served, service, RawObject.of(answer)),
+                context.settings().duration(ProgramProtocol.SERVICE_LATENCY));
     }
 
     private void answer(String client, Letter letter, Outbox out) {

@@ -1,6 +1,9 @@
 package dev.anachron.program;
 
-import dev.anachron.json.JsonText;
+import dev.anachron.json.JsonObject;
+import dev.anachron.json.JsonValue;
+import dev.anachron.json.JsonWriter;
+import dev.anachron.write.JsonTree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +13,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.TokenStreamLocation;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A JSON object that keeps the text of its values, so that the receiver gets a message exactly as
@@ -18,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param values the values by key, in the order of the text
  */
-record RawObject(Map<String, String> values) {
+record RawObject(Map<String, String> values) implements JsonValue {
     /** The text is not a JSON object. */
     static final class MalformedException extends Exception {
         private static final long serialVersionUID = 1L;
@@ -30,7 +32,7 @@ record RawObject(Map<String, String> values) {
 
     static RawObject of(String text) throws MalformedException {
         Map<String, String> values = new LinkedHashMap<>();
-        try (JsonParser in = JsonMapper.shared().createParser(text)) {
+        try (JsonParser in = JsonTree.parser(text)) {
             if (in.nextToken() != JsonToken.START_OBJECT) {
                 throw new MalformedException("expected an object, { … }");
             }
@@ -50,10 +52,19 @@ record RawObject(Map<String, String> values) {
         return new RawObject(values);
     }
 
+    /** An object that Anachron made. */
+    static RawObject of(JsonObject object) {
+        try {
+            return of(object.line());
+        } catch (MalformedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     /** The text of the items of an array; null if the text is not an array. */
     static @Nullable List<String> items(String text) {
         List<String> items = new ArrayList<>();
-        try (JsonParser in = JsonMapper.shared().createParser(text)) {
+        try (JsonParser in = JsonTree.parser(text)) {
             if (in.nextToken() != JsonToken.START_ARRAY) {
                 return null;
             }
@@ -75,9 +86,7 @@ record RawObject(Map<String, String> values) {
 
     /** The content of a JSON string; null if this is not a string. */
     static @Nullable String string(@Nullable String raw) {
-        return raw == null || !raw.startsWith("\"")
-                ? null
-                : JsonMapper.shared().readValue(raw, String.class);
+        return raw == null || !raw.startsWith("\"") ? null : JsonTree.of(raw).stringValue();
     }
 
     @Nullable
@@ -101,16 +110,10 @@ record RawObject(Map<String, String> values) {
         }
     }
 
-    /** This object as JSON. */
-    String written() {
-        StringBuilder out = new StringBuilder("{");
-        values.forEach((key, value) -> {
-            if (out.length() > 1) {
-                out.append(',');
-            }
-            JsonText.quote(key, out);
-            out.append(':').append(value);
-        });
-        return out.append('}').toString();
+    @Override
+    public void write(JsonWriter out) {
+        out.beginObject();
+        values.forEach((key, value) -> out.name(key).raw(value));
+        out.endObject();
     }
 }

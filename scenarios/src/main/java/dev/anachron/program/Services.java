@@ -1,6 +1,8 @@
 package dev.anachron.program;
 
 import dev.anachron.base.RandomStream;
+import dev.anachron.json.JsonObject;
+import dev.anachron.json.JsonValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,49 +22,55 @@ final class Services {
     /** The number of replicas of {@code lww-kv}. */
     private static final int REPLICAS = 2;
 
-    private static final String NO_KEY =
-            "\"type\":\"error\",\"code\":20,\"text\":\"key does not exist\"";
-
     private final Map<String, String> linearizable = new HashMap<>();
     private final Sequential sequential = new Sequential();
     private final Eventual eventual = new Eventual();
     private long timestamp;
 
-    /** The fields of the answer to a request. */
-    String answer(String service, String asking, RawObject request, RandomStream random) {
+    /** The body of the answer to a request. */
+    JsonObject answer(String service, String asking, RawObject request, RandomStream random) {
         return switch (service) {
             case "lin-kv" -> onStore(linearizable, request);
             case "seq-kv" -> sequential.answer(asking, request, random);
             case "lww-kv" -> eventual.answer(request, random);
-            default -> "\"type\":\"ts_ok\",\"ts\":" + timestamp++;
+            default -> Speech.body("ts_ok").put("ts", timestamp++);
         };
     }
 
-    private static String onStore(Map<String, String> store, RawObject request) {
+    private static JsonObject onStore(Map<String, String> store, RawObject request) {
         String key = String.valueOf(request.raw("key"));
         String held = store.get(key);
         String type = String.valueOf(request.text("type"));
         return switch (type) {
-            case "read" -> held == null ? NO_KEY : "\"type\":\"read_ok\",\"value\":" + held;
+            case "read" ->
+                held == null ? noKey() : Speech.body("read_ok").set("value", JsonValue.raw(held));
             case "write" -> {
                 store.put(key, String.valueOf(request.raw("value")));
-                yield "\"type\":\"write_ok\"";
+                yield Speech.body("write_ok");
             }
             case "cas" -> compareAndSet(store, key, held, request);
-            default -> "\"type\":\"error\",\"code\":10,\"text\":\"unknown request\"";
+            default -> error(10, "unknown request");
         };
     }
 
-    private static String compareAndSet(
+    private static JsonObject compareAndSet(
             Map<String, String> store, String key, @Nullable String held, RawObject request) {
         if (held == null && !"true".equals(request.raw("create_if_not_exists"))) {
-            return NO_KEY;
+            return noKey();
         }
         if (held != null && !held.equals(request.raw("from"))) {
-            return "\"type\":\"error\",\"code\":22,\"text\":\"the value is another one\"";
+            return error(22, "the value is another one");
         }
         store.put(key, String.valueOf(request.raw("to")));
-        return "\"type\":\"cas_ok\"";
+        return Speech.body("cas_ok");
+    }
+
+    private static JsonObject noKey() {
+        return error(20, "key does not exist");
+    }
+
+    private static JsonObject error(int code, String text) {
+        return Speech.body("error").put("code", code).put("text", text);
     }
 
     /** A store in which each node sees the changes in the same order, but possibly late. */
@@ -72,19 +80,19 @@ final class Services {
         /** The number of the state that each node saw last. */
         private final Map<String, Long> seen = new HashMap<>();
 
-        String answer(String asking, RawObject request, RandomStream random) {
+        JsonObject answer(String asking, RawObject request, RandomStream random) {
             long newest = dropped + states.size() - 1;
             long oldest = Math.max(dropped, seen.getOrDefault(asking, 0L));
             long chosen = oldest + random.nextLong(newest - oldest + 1);
             Map<String, String> past = states.get((int) (chosen - dropped));
             Map<String, String> after = new HashMap<>(past);
-            String answer = onStore(after, request);
+            JsonObject answer = onStore(after, request);
             if (after.equals(past)) {
                 seen.put(asking, chosen);
                 return answer;
             }
             Map<String, String> next = new HashMap<>(states.get(states.size() - 1));
-            String now = onStore(next, request); // changes always apply to the newest state
+            JsonObject now = onStore(next, request); // changes always apply to the newest state
             states.add(next);
             seen.put(asking, newest + 1);
             if (states.size() > PAST_STATES) {
@@ -115,7 +123,7 @@ final class Services {
             }
         }
 
-        String answer(RawObject request, RandomStream random) {
+        JsonObject answer(RawObject request, RandomStream random) {
             merge(any(random), any(random));
             Replica replica = any(random);
             Map<String, String> store = new HashMap<>();
@@ -124,7 +132,7 @@ final class Services {
             if (before != null) {
                 store.put(key, before.value);
             }
-            String answer = onStore(store, request);
+            JsonObject answer = onStore(store, request);
             @Nullable String after = store.get(key);
             if (after != null && !"read".equals(request.text("type"))) {
                 replica.held.put(key, new Stamped(replica.clock++, after));

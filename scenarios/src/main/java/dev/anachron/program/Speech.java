@@ -3,7 +3,8 @@ package dev.anachron.program;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.guest.MisbehavedProgramException;
-import dev.anachron.json.JsonText;
+import dev.anachron.json.JsonObject;
+import dev.anachron.json.JsonValue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -18,17 +19,19 @@ enum Speech {
     LIN_KV("lin-kv", "register", "") {
         @Override
         @Nullable
-        String ask(Command command) {
-            String key = "\"key\":" + key(command.key());
+        JsonObject ask(Command command) {
+            JsonValue key = key(command.key());
             if (command instanceof Command.Read) {
-                return "\"type\":\"read\"," + key;
+                return body("read").set("key", key);
             }
             if (command instanceof Command.Write write) {
-                return "\"type\":\"write\"," + key + ",\"value\":" + json(write.value());
+                return body("write").set("key", key).set("value", json(write.value()));
             }
             if (command instanceof Command.CompareAndSet cas) {
-                return "\"type\":\"cas\"," + key + ",\"from\":" + json(cas.expected()) + ",\"to\":"
-                        + json(cas.value());
+                return body("cas")
+                        .set("key", key)
+                        .set("from", json(cas.expected()))
+                        .set("to", json(cas.value()));
             }
             return null;
         }
@@ -37,9 +40,9 @@ enum Speech {
     BROADCAST("broadcast", "cart", "removals: 0%") {
         @Override
         @Nullable
-        String ask(Command command) {
+        JsonObject ask(Command command) {
             return command instanceof Command.Insert insert
-                    ? "\"type\":\"broadcast\",\"message\":" + json(insert.item())
+                    ? body("broadcast").set("message", json(insert.item()))
                     : readAll(command);
         }
 
@@ -57,9 +60,9 @@ enum Speech {
     G_SET("g-set", "cart", "removals: 0%") {
         @Override
         @Nullable
-        String ask(Command command) {
+        JsonObject ask(Command command) {
             return command instanceof Command.Insert insert
-                    ? "\"type\":\"add\",\"element\":" + json(insert.item())
+                    ? body("add").set("element", json(insert.item()))
                     : readAll(command);
         }
 
@@ -72,9 +75,9 @@ enum Speech {
     G_COUNTER("g-counter", "counter", "sums: false") {
         @Override
         @Nullable
-        String ask(Command command) {
+        JsonObject ask(Command command) {
             return command instanceof Command.Add add && !add.answers() && add.delta() > 0
-                    ? "\"type\":\"add\",\"delta\":" + add.delta()
+                    ? body("add").put("delta", add.delta())
                     : readAll(command);
         }
 
@@ -89,15 +92,15 @@ enum Speech {
     ECHO("echo", "register", "reads: 0%") {
         @Override
         @Nullable
-        String ask(Command command) {
+        JsonObject ask(Command command) {
             return command instanceof Command.Write write
-                    ? "\"type\":\"echo\",\"echo\":" + said(write)
+                    ? body("echo").set("echo", said(write))
                     : null;
         }
 
         @Override
         End end(Command command, RawObject answer) {
-            String said = command instanceof Command.Write write ? said(write) : "";
+            String said = command instanceof Command.Write write ? said(write).line() : "";
             if ("echo_ok".equals(answer.text("type")) && !said.equals(answer.raw("echo"))) {
                 throw new MisbehavedProgramException(
                         "the program answered " + answer.raw("echo") + " to the echo " + said);
@@ -106,8 +109,8 @@ enum Speech {
         }
 
         /** The text for a number, since Maelstrom sends texts. */
-        private static String said(Command.Write write) {
-            return "\"Please echo " + write.value().text() + '"';
+        private static JsonValue said(Command.Write write) {
+            return JsonValue.of("Please echo " + write.value().text());
         }
     };
 
@@ -141,8 +144,8 @@ enum Speech {
         return Arrays.stream(values()).map(speech -> speech.text).toList();
     }
 
-    /** The fields of the request; null if there is none for this command. */
-    abstract @Nullable String ask(Command command);
+    /** The body of the request, without its number; null if there is none for this command. */
+    abstract @Nullable JsonObject ask(Command command);
 
     /** Settings of a workload that has only these requests. */
     String example() {
@@ -173,9 +176,7 @@ enum Speech {
 
     /** Refuses an answer of another kind, as Maelstrom does. */
     void check(Command command, String type, RawObject answer) {
-        String fields = Objects.requireNonNull(ask(command));
-        int begin = fields.indexOf(':') + 2;
-        String asked = fields.substring(begin, fields.indexOf('"', begin));
+        String asked = RawObject.of(Objects.requireNonNull(ask(command))).text("type");
         if (type.equals("error")) {
             return;
         }
@@ -210,30 +211,29 @@ enum Speech {
                 : new End.Unknown();
     }
 
-    private static @Nullable String readAll(Command command) {
-        return command instanceof Command.Read ? "\"type\":\"read\"" : null;
+    /** The body of a message of this type, so far without other fields. */
+    static JsonObject body(String type) {
+        return new JsonObject().put("type", type);
+    }
+
+    private static @Nullable JsonObject readAll(Command command) {
+        return command instanceof Command.Read ? body("read") : null;
     }
 
     /** Maelstrom's keys are numbers: x is 0, y 1, z 2, k4 is 3. Any other key is a text. */
-    private static String key(String name) {
+    private static JsonValue key(String name) {
         if (name.length() == 1 && name.charAt(0) >= 'x' && name.charAt(0) <= 'z') {
-            return String.valueOf(name.charAt(0) - 'x');
+            return JsonValue.of(name.charAt(0) - 'x');
         }
         return name.matches("k[1-9]\\d{0,8}")
-                ? String.valueOf(Long.parseLong(name.substring(1)) - 1)
-                : quoted(name);
+                ? JsonValue.of(Long.parseLong(name.substring(1)) - 1)
+                : JsonValue.of(name);
     }
 
-    private static String json(Value value) {
+    private static JsonValue json(Value value) {
         return value instanceof Value.Int number
-                ? Long.toString(number.number())
-                : quoted(value instanceof Value.Text text ? text.content() : value.text());
-    }
-
-    private static String quoted(String text) {
-        StringBuilder out = new StringBuilder();
-        JsonText.quote(text, out);
-        return out.toString();
+                ? JsonValue.of(number.number())
+                : JsonValue.of(value instanceof Value.Text text ? text.content() : value.text());
     }
 
     private static Value value(@Nullable String raw) {

@@ -1,10 +1,11 @@
 package dev.anachron.program;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.json.JsonArray;
+import dev.anachron.json.JsonObject;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** The neighbours for Maelstrom's broadcast workload. */
 enum Topology {
@@ -44,10 +45,10 @@ enum Topology {
         return List.of(GRID.text, LINE.text, TOTAL.text);
     }
 
-    /** The fields of the message that tells a node its neighbours. */
-    static String message(String name, List<NodeId> nodes) {
+    /** The body of the message that tells a node its neighbours. */
+    static JsonObject message(String name, List<NodeId> nodes) {
         Topology topology = LINE.text.equals(name) ? LINE : TOTAL.text.equals(name) ? TOTAL : GRID;
-        List<String> lines = new ArrayList<>();
+        JsonObject neighbours = new JsonObject();
         for (int i = 0; i < nodes.size(); i++) {
             List<NodeId> near = new ArrayList<>();
             for (int j = 0; j < nodes.size(); j++) {
@@ -55,15 +56,14 @@ enum Topology {
                     near.add(nodes.get(j));
                 }
             }
-            lines.add('"' + nodes.get(i).name() + "\":" + names(near));
+            neighbours.set(nodes.get(i).name(), names(near));
         }
-        return "\"type\":\"topology\",\"topology\":{" + String.join(",", lines) + "}";
+        return Speech.body("topology").set("topology", neighbours);
     }
 
-    /** A JSON array of names, which need no escapes. */
-    static String names(List<NodeId> nodes) {
-        return nodes.stream()
-                .map(node -> '"' + node.name() + '"')
-                .collect(Collectors.joining(",", "[", "]"));
+    static JsonArray names(List<NodeId> nodes) {
+        JsonArray names = new JsonArray();
+        nodes.forEach(node -> names.add(node.name()));
+        return names;
     }
 }

@@ -48,9 +48,9 @@ public final class Judgement {
         UNDECIDED
     }
 
-    /** The result of a measure without a value. It meets no expectation. */
     private static final double MILLIS = 1000;
 
+    /** The result of a measure without a value. It meets no expectation. */
     public static final String NOTHING = "nothing to measure";
 
     private static final List<Checker> WITH_SESSIONS = Stream.concat(

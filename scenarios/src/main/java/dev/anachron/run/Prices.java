@@ -52,11 +52,7 @@ final class Prices {
     /** A duration with few digits. */
     private static String millis(double millis) {
         return millis >= 1000
-                ? tenths(millis / 1000) + " s"
-                : (millis < 10 ? tenths(millis) : Long.toString(Math.round(millis))) + " ms";
-    }
-
-    private static String tenths(double number) {
-        return Digits.text(Math.round(number * 10) / 10.0, 1);
+                ? Digits.plain(millis / 1000, 1) + " s"
+                : Digits.plain(millis, millis < 10 ? 1 : 0) + " ms";
     }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Writes a report to the disk. */
+/** Writes a report to the disk as it is, without simulating. */
 public final class ResultWriter {
     private ResultWriter() {}
 

@@ -8,7 +8,7 @@ import dev.anachron.page.Direction;
 import dev.anachron.page.PageView;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-import dev.anachron.run.cause.Needing;
+import dev.anachron.run.cause.StoryCauses;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
@@ -71,11 +71,10 @@ public final class Runs {
     }
 
     /**
-     * All steps.
+     * All steps up to the report. A page also needs {@link #shown}.
      *
      * @param simulator runs each variant
      * @param further adds explanations that need more runs
-     * @param shown whether there will be a page, which also shows the states of nodes
      * @param made the version and the command
      */
     public static Report report(
@@ -83,26 +82,25 @@ public final class Runs {
             Simulator simulator,
             Progress progress,
             UnaryOperator<Judged> further,
-            boolean shown,
             Maker made) {
         List<Simulated> simulated = simulate(scenario, simulator, progress);
         progress.judges();
         List<Simulated> runs = probed(simulated);
         List<Judged> judged =
-                Judgement.check(runs).parallelStream().map(Needing::of).toList();
+                Judgement.check(runs).parallelStream().map(StoryCauses::of).toList();
         List<Judged> variants = judged.stream().map(further).toList();
         progress.judged();
-        Report report = compose(scenario, variants, made);
-        return shown ? shown(report) : report;
+        return compose(scenario, variants, made);
     }
 
-    /** The report with what its page needs in addition. This repeats the runs. */
+    /** The report with the states of nodes, which its page shows. This repeats the runs that were not watched. */
     public static Report shown(Report report) {
         return new Report(
                 report.scenario(),
                 report.seed(),
                 report.version(),
                 report.command(),
+                report.commandOfAll(),
                 watched(report.variants()));
     }
 
@@ -163,15 +161,33 @@ public final class Runs {
      * @param made the version and the command
      */
     public static Report compose(Scenario scenario, List<Judged> variants, Maker made) {
-        return new Report(scenario, scenario.seed(), made.version(), made.command(), variants);
+        return new Report(
+                scenario,
+                scenario.seed(),
+                made.version(),
+                made.command(),
+                made.commandOfAll(),
+                variants);
     }
 
-    /** Writes a result folder whose page cannot run scenarios. */
+    /**
+     * Writes a result folder whose page cannot run scenarios. It simulates nothing, so the page has the states of nodes
+     * only if the report was {@link #shown}.
+     */
     public static void write(Report report, Loaded loaded, Path folder, Rendering rendering)
             throws CannotWriteException {
         ResultWriter.write(report, loaded, "", folder, rendering);
     }
 
-    /** The origin of a report: Anachron's version, and the command that repeats it. */
-    public record Maker(String version, String command) {}
+    /**
+     * The origin of a report: Anachron's version, and the command that repeats it.
+     *
+     * @param commandOfAll the same command without its selection of variants
+     */
+    public record Maker(String version, String command, String commandOfAll) {
+        /** With a command that selects no variants. */
+        public Maker(String version, String command) {
+            this(version, command, command);
+        }
+    }
 }

@@ -119,13 +119,12 @@ public final class Site {
     /** The same report as that of the command {@code run}. */
     private Report report(Part part, TraceStores stores) {
         Scenario scenario = part.loaded().scenario();
-        return Runs.report(
+        return Runs.shown(Runs.report(
                 scenario,
                 Runs.Simulator.watching(stores, scenario.variants().size()),
                 Progress.NONE,
                 UnaryOperator.identity(),
-                true,
-                new Runs.Maker(version, part.command()));
+                new Runs.Maker(version, part.command())));
     }
 
     /**

@@ -1,5 +1,10 @@
 package dev.anachron.audit;
 
+import dev.anachron.figure.Role;
+import dev.anachron.base.Command;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.TreeSet;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
@@ -31,6 +36,7 @@ final class Ledger {
         Version applied = Version.NONE;
         Fact.@Nullable Role role;
         boolean up = true;
+        boolean paused;
 
         @Nullable
         Delivered heard;
@@ -39,6 +45,16 @@ final class Ledger {
 
         List<Version> lostWithCrash = new ArrayList<>();
         final Map<Version, Integer> hints = new LinkedHashMap<>();
+        /** All that it has ever executed or stored, which a state or a merge may still include. */
+        final Set<Version> executed = new TreeSet<>();
+        final Set<Version> merged = new TreeSet<>();
+        /** The command of each version when it stored it. */
+        final Map<Version, Command> commands = new TreeMap<>();
+
+        /** Its versions, on its disk if it is down. */
+        Stream<Version> held() {
+            return (up ? versions : lostWithCrash).stream();
+        }
 
         /** Whether it may have the entry: what a snapshot hides is not known. */
         boolean mayHave(Version entry) {
@@ -60,13 +76,13 @@ final class Ledger {
     }
 
     private final Map<NodeId, Book> books = new TreeMap<>();
-    /** Of which object a version is. */
-    private final Map<Version, String> objects = new LinkedHashMap<>();
+    /** The latest write of each version. */
+    private final Map<Version, Command> writes = new LinkedHashMap<>();
 
     /** As it was when these events were over. */
     static Ledger upTo(Trace trace, Predicate<TraceEvent> isOver) {
         Ledger ledger = new Ledger();
-        for (TraceEvent event : trace.events()) {
+        for (TraceEvent event : events(trace).toList()) {
             if (isOver.test(event)) {
                 break;
             }
@@ -75,9 +91,18 @@ final class Ledger {
         return ledger;
     }
 
+    /** The events, and then what the disks of nodes that are down have. */
+    static Stream<TraceEvent> events(Trace trace) {
+        return Stream.concat(trace.events().stream(), trace.aftermath().onDisks().stream());
+    }
+
+    static Ledger atTheEnd(Trace trace) {
+        return upTo(trace, event -> false);
+    }
+
     /** At the end of an instant. */
     static Ledger after(Trace trace, long atNanos) {
-        return upTo(trace, event -> event.atNanos() > atNanos);
+        return upTo(trace, event -> event.atNanos() > atNanos || trace.aftermath().onDisks().contains(event));
     }
 
     /** Just before an event. */
@@ -95,7 +120,7 @@ final class Ledger {
         return books.computeIfAbsent(node, unused -> new Book());
     }
 
-    Iterable<NodeId> nodes() {
+    List<NodeId> nodes() {
         return List.copyOf(books.keySet());
     }
 
@@ -124,10 +149,17 @@ final class Ledger {
         } else if (change == Change.RESTARTED) {
             book.up = true;
         }
+        book.paused = change == Change.PAUSED;
+    }
+
+    /** What a fact puts into a log; null for nothing. */
+    static Fact.@Nullable Append entry(Fact fact) {
+        return fact instanceof Fact.Accepted accepted ? new Fact.Append(accepted.proposal(), accepted.value()) : fact instanceof Fact.Append append ? append : null;
     }
 
     private void take(Fact fact, Book book) {
-        if (fact instanceof Fact.Append append) {
+        Fact.Append append = entry(fact);
+        if (append != null) {
             book.log.put(append.entry().position(), append);
         } else if (fact instanceof Fact.Truncate truncate) {
             book.log.tailMap(truncate.fromIndex(), true).clear();
@@ -139,10 +171,11 @@ final class Ledger {
             book.applied = snapshot.last();
         } else if (fact instanceof Fact.Apply apply) {
             book.applied = apply.entry();
+book.executed.add(apply.entry());
         } else if (fact instanceof Fact.Role role) {
             book.role = role;
         } else if (fact instanceof Fact.Written written) {
-            objects.put(written.version(), written.command().key());
+            writes.put(written.version(), written.command());
         } else if (fact instanceof Fact.Stored stored) {
             take(stored, book);
         }
@@ -156,10 +189,16 @@ final class Ledger {
             book.versions.remove(stored.version());
         } else {
             if (holding == Holding.TAKEN) { // it replaces what there was
-                String object = objects.get(stored.version());
-                book.versions.removeIf(old -> Objects.equals(objects.get(old), object));
+                book.versions.removeIf(old -> key(old).equals(key(stored.version())));
             }
             book.versions.add(stored.version());
+            book.merged.add(stored.version());
+            book.commands.put(stored.version(), writes.get(stored.version()));
         }
+    }
+
+    private String key(Version version) {
+        Command write = writes.get(version);
+        return write == null ? "" : write.key();
     }
 }

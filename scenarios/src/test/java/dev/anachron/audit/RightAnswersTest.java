@@ -17,7 +17,7 @@ import dev.anachron.report.Judged.Measured;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.cause.Blaming;
-import dev.anachron.run.cause.Needing;
+import dev.anachron.run.cause.StoryCauses;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +102,7 @@ class RightAnswersTest {
     void theStoryIsRight(
             String scenario, String variant, String promise, String says, String neverSays)
             throws Exception {
-        Judged judged = Needing.of(judged(scenario, variant));
+        Judged judged = StoryCauses.of(judged(scenario, variant));
         List<String> story = judged.story(finding(judged, promise)).stream()
                 .map(Evidence::text)
                 .toList();
@@ -113,7 +113,7 @@ class RightAnswersTest {
     @ParameterizedTest
     @CsvSource("bounded-staleness, wrong-clock")
     void aWrongClockClaims(String scenario, String variant) throws Exception {
-        Judged judged = Needing.of(judged(scenario, variant));
+        Judged judged = StoryCauses.of(judged(scenario, variant));
         assertThat(judged.story(finding(judged, "linearizable")))
                 .extracting(Evidence::text)
                 .anyMatch(text -> text.contains("claims to have everything up to"));

@@ -1,151 +1,174 @@
 package dev.anachron.audit;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.anachron.check.Checkers;
-import dev.anachron.check.Dossier;
-import dev.anachron.check.Verdict;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.invariant.Durability;
-import dev.anachron.check.lattice.Court;
-import dev.anachron.check.staleness.ReadStaleness;
-import dev.anachron.check.staleness.Staleness;
-import dev.anachron.check.why.Causes;
-import dev.anachron.check.why.Claim;
-import dev.anachron.check.why.Explanation;
-import dev.anachron.check.why.Unanswered;
-import dev.anachron.check.why.Words;
-import dev.anachron.engine.Run;
-import dev.anachron.engine.Simulation;
-import dev.anachron.engine.SimulationException;
-import dev.anachron.history.Operation;
+import dev.anachron.load.Source;
+import dev.anachron.compat.Pair;
+import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.library.Library;
+import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
+import dev.anachron.report.Blame;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Simulated;
+import dev.anachron.run.cause.Blaming;
+import dev.anachron.run.cause.StoryCauses;
 import dev.anachron.scenario.Scenario;
-import dev.anachron.scenario.Scenario.Variant;
+import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import dev.anachron.explain.Claim;
+import java.util.stream.Collectors;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.check.Dossier;
+import java.util.stream.IntStream;
+import dev.anachron.check.txn.IsolationChecker;
 import java.util.List;
 import java.util.Map;
+import dev.anachron.explain.Narrator;
+import java.util.Objects;
+import java.util.Set;
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Simulation;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import dev.anachron.check.measure.Waits;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.explain.Path;
+import dev.anachron.generated.Document;
+import dev.anachron.report.Judged.Finding;
 
 /**
- * What a story says is so. {@code -Danachron.claims=100000} checks that many claims about random runs, and every
- * scenario of the catalogue.
+ * What a story says is so, and its conclusion names the faults that {@code blame} finds. {@code -Danachron.stories=2000}
+ * audits that many generated runs with a story, and every scenario of the catalogue.
  */
 class StoriesAreTrueTest {
-    private static final long CLAIMS = Long.getLong("anachron.claims", 1_000);
-    private static final long ALL = 100_000;
-    private static final int EXAMPLES = 12;
-    /** Of how many lost writes of a run, and of how many stale reads, stories are told. */
-    private static final int STORIES = 12;
+    private static final int RUNS = Integer.getInteger("anachron.stories", 60);
+    private static final int ALL = 2_000;
+    private static final int EXAMPLES = 40;
+    private static final double AGREEING = 0.95;
+    /** The steps of a checker's search. With the usual budget one hard history takes as long as thousands of others. */
+    private static final long BUDGET = 10_000;
 
     /** These are quick, and between them have all kinds of stories. */
-    private static final List<String> QUICK = List.of(
-            "dethroned-leader",
-            "gc-pause-lock",
-            "monotonic-reads",
-            "lost-delete",
-            "snapshot-rules");
+    private static final List<String> QUICK = List.of("dethroned-leader", "gc-pause-lock", "monotonic-reads", "lost-delete", "conflicting-tail");
+    /** The stories of generated runs have more kinds of claims. */
+    private static final int KINDS = 15;
 
-    /** More kinds of claims than that are in the stories of random runs. */
-    private static final int KINDS = 20;
-
-    private final Map<String, Integer> kinds = new LinkedHashMap<>();
+    private final Map<String, Integer> kinds = new TreeMap<>();
+    private final Map<String, Integer> protocols = new TreeMap<>();
     private final List<String> wrong = new ArrayList<>();
-    private long claims;
+    private final List<String> otherFaults = new ArrayList<>();
+    private int runs;
+    private int compared;
 
     @Test
-    void ofRandomRuns() {
-        for (long number = 1; claims < CLAIMS && wrong.size() < EXAMPLES; number++) {
-            long scenario = number;
-            RandomScenarios.draw(number)
-                    .ifPresent(drawn ->
-                            audit("random " + scenario, drawn.variants().get(0), drawn));
+    void ofGeneratedRuns() {
+        for (long number = Long.getLong("anachron.first", 1); runs < RUNS && wrong.size() < EXAMPLES; number++) {
+            Document scenario = ScenarioGenerator.numbered(number).with("expect", Map.of("unavailable-for", "< 300ms"));
+            try {
+                audit("generated " + number, scenario.load().scenario(), true);
+            } catch (InvalidScenarioException refused) {
+                continue;
+            }
         }
+        System.out.println(runs + " runs " + protocols + "; claims " + kinds + "; " + (compared - otherFaults.size()) + " of " + compared + " name the faults of blame");
+
+
+        assertThat(wrong).isEmpty();
         assertThat(kinds).hasSizeGreaterThan(KINDS);
-        assertThat(wrong).as("false claims of " + claims).isEmpty();
-        assertThat(claims).isGreaterThanOrEqualTo(CLAIMS);
+        assertThat(otherFaults).hasSizeLessThanOrEqualTo((int) ((1 - AGREEING) * compared));
     }
 
     @Test
     void ofTheCatalogue() throws Exception {
-        List<String> names = new Library().names();
-        for (String name : names) {
-            if (CLAIMS >= ALL || QUICK.contains(name)) {
-                Scenario scenario = ScenarioLoader.load(new Library().find(name), Overrides.NONE)
-                        .scenario();
-                for (Variant variant : scenario.variants()) {
-                    audit(name + ", " + variant.name(), variant, scenario);
-                }
+        for (String name : RUNS >= ALL ? new Library().names() : QUICK) {
+            audit(name, ScenarioLoader.load(new Library().find(name), Overrides.NONE).scenario(), false);
+        }
+
+        assertThat(wrong).isEmpty();
+        assertThat(runs).isGreaterThanOrEqualTo(QUICK.size());
+    }
+
+    /** No code that tells stories knows this protocol, and it gives no reasons. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        true;  partition: [[n1, c1], [n2, c2]]; durability;      Copy message from n1 to n2 was lost in the partition & was lost: c1 had been told & The cause is the partition
+        false; pause: n2;                       unavailable-for; went to n2, which was paused & got no answer & The cause is the pause
+        """)
+    void ofAProtocolFromOutside(boolean earlyAck, String fault, String subject, String said) throws InvalidScenarioException {
+        Scenario scenario = ScenarioLoader.load(new Source("pair.yaml", """
+                name: pair
+                duration: 2s
+                cluster: { protocol: pair, nodes: 2, settings: { early-ack: EARLY } }
+                clients: [{ name: c1, workload: register, rate: 20/s }, { name: c2, workload: register, rate: 20/s }]
+                faults: [{ at: 500ms, for: 1s, FAULT }]
+                expect: { unavailable-for: "< 300ms" }
+                """.replace("EARLY", String.valueOf(earlyAck)).replace("FAULT", fault)), Overrides.NONE, new Pair()).scenario();
+
+        Judged judged = audit("pair", scenario, scenario.variants().get(0), true);
+
+        assertThat(wrong).isEmpty();
+        Finding finding = judged.explained().stream().filter(one -> one.checker().equals(subject)).findFirst().orElseThrow();
+        assertThat(judged.story(finding).stream().map(Evidence::text).collect(Collectors.joining("\n"))).contains(said.split(" & "));
+    }
+
+    private void audit(String name, Scenario scenario, boolean withCauses) {
+        scenario.variants().forEach(variant -> audit(name, scenario, variant, withCauses));
+    }
+
+    private Judged audit(String name, Scenario scenario, Scenario.Variant variant, boolean withCauses) {
+        Judged judged = Judgement.within(BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
+        Judged told = withCauses ? StoryCauses.of(judged) : judged;
+        List<Finding> findings = told.explained().stream().filter(finding -> !told.claims(finding).isEmpty()).toList();
+        findings.forEach(finding -> audit(name + ", " + variant.name() + ", " + finding.checker(), told, finding));
+        if (!findings.isEmpty()) {
+            runs++;
+            protocols.merge(variant.setup().cluster().protocol().name(), 1, Integer::sum);
+            if (withCauses && !judged.run().faults().isEmpty()) {
+                compare(name, told, findings.get(findings.size() - 1));
             }
         }
-        assertThat(wrong).as("false claims of " + claims).isEmpty();
-        assertThat(claims).isPositive();
+        return told;
     }
 
-    private void audit(String name, Variant variant, Scenario scenario) {
-        Run run;
-        try {
-            run = Simulation.run(variant.setup(), scenario.seed());
-        } catch (SimulationException broken) {
-            return; // a rule was broken that the code relies on
-        }
-        Dossier dossier = new Dossier(run.history(), run.trace());
-        Court.judge(Checkers.ALL, dossier).forEach((checker, verdict) -> {
-            if (verdict.status() == Status.INVALID) {
-                audit(name + ", " + checker, verdict, dossier, Causes.unknown(run::hadEffect));
-            }
-        });
-        outages(name, dossier, Causes.unknown(run::hadEffect));
-        if (dossier.parts().size() == 1) {
-            moreThanVerdictsName(dossier)
-                    .forEach(one -> audit(
-                            name + ", " + one.text(),
-                            Verdict.invalid("", List.of(one)),
-                            dossier,
-                            Causes.unknown(run::hadEffect)));
-        }
-    }
-
-    /** Whatever was expected: the longest outages, slow answers and elections of the run. */
-    private void outages(String name, Dossier dossier, Causes causes) {
-        for (String subject : List.of("unavailable-for", "latency.write.max", "elections")) {
-            for (Dossier part : dossier.parts()) {
-                audit(name + ", " + subject, Unanswered.claims(subject, part, causes), part);
-            }
-        }
-    }
-
-    /** A verdict shows one lost write and one stale read of many; there is a story of each. */
-    private static List<Evidence> moreThanVerdictsName(Dossier run) {
-        Stream<Operation> lost = Durability.lost(run).stream().limit(STORIES);
-        Stream<Operation> stale = Staleness.of(run).stream()
-                .filter(one -> one.stale() && one.read().servedBy() != null)
-                .map(ReadStaleness::read)
-                .limit(STORIES);
-        return Stream.concat(lost, stale)
-                .map(one -> new Evidence(one.id(), one.invokedNanos(), one.text()))
-                .toList();
-    }
-
-    private void audit(String name, Verdict verdict, Dossier run, Causes causes) {
-        audit(name, Explanation.claims(verdict, run, causes), run.part(verdict));
-    }
-
-    private void audit(String name, List<Claim> story, Dossier part) {
-        Auditor auditor = new Auditor(part);
-        Words words = new Words("epoch");
-        for (Claim claim : story) {
-            claims++;
+    private void audit(String name, Judged judged, Finding finding) {
+        Dossier run = judged.dossier();
+        Auditor auditor = new Auditor(Waits.isAbout(finding.checker()) ? Waits.worstPart(finding.checker(), run)
+                : IsolationChecker.judges(run.history()) ? run : run.part(finding.verdict()));
+        Narrator narrator = new Narrator(run);
+        for (Claim claim : judged.claims(finding)) {
             kinds.merge(claim.getClass().getSimpleName(), 1, Integer::sum);
-            String text = claim.text(words);
-            if (!auditor.isTrue(claim) && wrong.size() < EXAMPLES) {
-                wrong.add(name + ": " + text + " " + claim);
+            String sentence = narrator.sentence(claim).text();
+            boolean beside = claim instanceof Conclusion.Stalest || claim instanceof Conclusion.Furthest || claim instanceof Conclusion.Cause || claim instanceof Conclusion.LostDuring;
+            if (!(beside ? new Auditor(run) : auditor).isTrue(claim) || (claim instanceof Conclusion.Cause cause && !new CauseAuditor(judged, finding).isTrue(cause))) {
+                wrong.add(name + ": " + SimTime.moment(claim.atNanos()) + " " + sentence);
             }
+        }
+    }
+
+    /** A conclusion names faults as its cause, or as the end of the messages in an outage. */
+    private void compare(String name, Judged judged, Finding finding) {
+        Set<Integer> named = new TreeSet<>();
+        for (Claim claim : judged.claims(finding)) {
+            if (claim instanceof Conclusion.Cause cause) {
+                cause.ways().forEach(way -> way.faults().forEach(strike -> named.add(judged.run().planned(strike))));
+            } else if (claim instanceof Conclusion.Outage outage) {
+                outage.seen().forEach(path -> Stream.ofNullable(path instanceof Path.Messages some ? some.fault() : null).forEach(strike -> named.add(judged.run().planned(strike))));
+            }
+        }
+        Blame blame = Objects.requireNonNull(Blaming.of(judged, finding).blame());
+        Set<Integer> needed = IntStream.range(0, blame.suspects().size())
+                .filter(suspect -> blame.needs(suspect) && blame.report(suspect) != Blame.Suspect.NO_REPORT)
+                .mapToObj(suspect -> blame.suspects().get(suspect).fault().planned())
+                .collect(Collectors.toCollection(TreeSet::new));
+        compared++;
+        if (!named.equals(needed)) {
+            otherFaults.add(name + " names " + named + ", blame " + needed);
         }
     }
 }

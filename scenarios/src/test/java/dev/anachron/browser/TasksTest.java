@@ -75,13 +75,12 @@ class TasksTest {
                 .findFirst()
                 .orElseThrow();
         Practice practice = Courses.practice(lesson, library.find(scenario), "test");
-        Report report = Runs.report(
+        Report report = Runs.shown(Runs.report(
                 practice.part().loaded().scenario(),
                 (setup, seed) -> Simulation.of(setup, seed).run(),
                 Progress.NONE,
                 UnaryOperator.identity(),
-                true,
-                new Runs.Maker("test", practice.part().command()));
+                new Runs.Maker("test", practice.part().command())));
         String page = ReportPage.html(PageView.of(report), practice.part().request(), "", false);
         return Files.writeString(folder.resolve("exercises.html"), page);
     }

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A scenario as a tree of maps, lists and scalars, from which single entries can be removed. */
-final class Document {
+public final class Document {
     private static final Pattern PLAIN = Pattern.compile("[\\w-][\\w .%/*=+<>-]*");
 
     private final Map<String, Object> root;
@@ -40,11 +40,11 @@ final class Document {
         root.forEach(this::section);
     }
 
-    String yaml() {
+    public String yaml() {
         return yaml.toString();
     }
 
-    Loaded load() throws InvalidScenarioException {
+    public Loaded load() throws InvalidScenarioException {
         if (loaded == null) {
             loaded = ScenarioLoader.load(new Source("generated.yaml", yaml()), Overrides.NONE);
         }
@@ -77,7 +77,7 @@ final class Document {
                 .findFirst();
     }
 
-    Document with(String key, Object value) {
+    public Document with(String key, Object value) {
         Map<String, Object> more = new LinkedHashMap<>(root);
         more.put(key, value);
         return new Document(more);

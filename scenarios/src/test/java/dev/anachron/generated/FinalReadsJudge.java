@@ -90,7 +90,9 @@ final class FinalReadsJudge implements Judge {
             if (isComplete(ofKey, key, result) && !hidesData(changes, result)) {
                 Survivors survivors = Survivors.of(
                         changes, ofKey.stream().map(Operation::value).toList());
-                lost += survivors.lost().size() + (survivors.shortSum() ? 1 : 0);
+                // Replicas that do not merge may have equal sums of different additions.
+                boolean oneSum = result.run().trace().aftermath().finalState() != null || ofKey.stream().map(Operation::version).distinct().count() == 1;
+                lost += survivors.lost().size() + (survivors.shortSum() && oneSum ? 1 : 0);
                 findings.count(Count.FINAL_READS);
             }
         }
@@ -135,8 +137,21 @@ final class FinalReadsJudge implements Judge {
                 .filter(read -> changes.stream()
                         .map(change -> homes.of(change.command()))
                         .allMatch(origin -> origin == null || origin.equals(read.servedBy())))
+                .filter(read -> !hasLeftItsLog(read, result))
                 .map(Operation::value)
                 .toList();
+    }
+
+    /** Whether the node of a read has removed an entry that it had executed. Its state then shows what no log has. */
+    private static boolean hasLeftItsLog(Operation read, Result result) {
+        long executed = 0;
+        for (Noted noted : result.run().trace().of(Noted.class).filter(one -> one.node().equals(read.servedBy())).toList()) {
+            if (noted.fact() instanceof Fact.Truncate truncate && truncate.fromIndex() <= executed) {
+                return true;
+            }
+            executed = noted.fact() instanceof Fact.Apply apply ? apply.entry().position() : noted.fact() instanceof Fact.Recover ? 0 : executed;
+        }
+        return false;
     }
 
     /** Whether every replica answered from its own copy, or all are asked for each read. */

@@ -24,7 +24,7 @@ import net.jqwik.api.ShrinkingDistance;
  * Draws scenarios from what protocols, workloads and faults declare. It does not know which parts go together: it
  * removes those that the loader objects to.
  */
-final class ScenarioGenerator {
+public final class ScenarioGenerator {
     private static final int REPAIRS = 4;
 
     /** Clusters without details are few, so each is loaded once. */
@@ -44,7 +44,7 @@ final class ScenarioGenerator {
     }
 
     /** The same scenario for the same number. Neighbouring numbers are mixed first, or they would begin with the same draws. */
-    static Document numbered(long number) {
+    public static Document numbered(long number) {
         return new ScenarioGenerator(new Random(new SplittableRandom(number).nextLong()))
                 .scenario();
     }

@@ -1,8 +1,10 @@
 package dev.anachron.house;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *           scenarios (YAML, library, command line)        may see everything
  *           reports   (Run + Verdicts → pages)             sees values only
  * sim-core  ─────────────────────────────────────────────────────────────────
+ *    4                        explain                      tells why, from traces and verdicts
  *    3      engine            check.*          protocol.*  three towers that never see each other
  *    2      network  storage  fault  client  workload  trace  history  scenario
  *    1      spi  guest
@@ -37,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WallsTest {
     private static final String[] SIM_CORE = packages(
             "base guest spi protocol network storage history trace client workload fault check scenario"
-                    + " engine");
+                    + " engine explain");
     private static final String[] REPORTS = packages(
             "json pack report figure chart diagram film page render scene store write export"
                     + " sweep");
@@ -68,8 +71,9 @@ class WallsTest {
                 "trace,    base spi",
                 "client,   base spi history workload",
                 "workload, base spi history",
-                "fault,    base network storage spi",
+                "fault,    base network storage spi trace",
                 "check,    base history trace spi",
+                "explain,  base history trace spi check",
                 "scenario, base spi network client workload fault",
                 "engine,   base spi network storage client workload fault history trace scenario",
             })
@@ -121,6 +125,26 @@ class WallsTest {
                         .or(resideInAPackage("dev.anachron.protocol.."))
                         .or(simpleName("Simulation"))
                         .or(simpleName("SecondLook")))
+                .check(HOUSE);
+    }
+
+    @Test
+    void writingAResultRunsNothing() {
+        noClasses()
+                .that(simpleName("ResultWriter"))
+                .should()
+                .dependOnClassesThat(simpleName("Runs")
+                        .or(simpleName("Simulation"))
+                        .or(simpleName("SecondLook")))
+                .check(HOUSE);
+    }
+
+    @Test
+    void jacksonWritesOnlyTheDataOfPages() {
+        noClasses()
+                .that(not(nameMatching(".*\\.ReportJson(\\$.*)?")))
+                .should()
+                .dependOnClassesThat(simpleName("JsonMapper").or(simpleName("JsonGenerator")))
                 .check(HOUSE);
     }
 

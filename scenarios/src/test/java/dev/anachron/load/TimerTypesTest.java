@@ -1,12 +1,17 @@
 package dev.anachron.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.anachron.base.Description;
+import dev.anachron.client.Client;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.spi.Message;
+import dev.anachron.spi.Node;
+import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.SessionMessage;
@@ -33,7 +38,7 @@ class TimerTypesTest {
     void everyTimerOfAProtocolIsInItsList(Protocol protocol) {
         assertThat(timers(protocol.getClass().getPackageName()))
                 .isNotEmpty()
-                .containsExactlyInAnyOrderElementsOf(TimerTypes.ofNodes(protocol.name()));
+                .containsExactlyInAnyOrderElementsOf(MessageTypes.names(protocol.timers()));
     }
 
     /** The same for messages, which `type:` names. */
@@ -55,7 +60,7 @@ class TimerTypesTest {
     @Test
     void timersOfClientsAreKnown() {
         assertThat(timers("dev.anachron.client"))
-                .containsExactlyInAnyOrderElementsOf(TimerTypes.OF_CLIENTS);
+                .containsExactlyInAnyOrderElementsOf(MessageTypes.names(Client.TIMERS));
     }
 
     @Test
@@ -64,6 +69,47 @@ class TimerTypesTest {
         assertThatThrownBy(() -> ScenarioLoader.load(new Source("t.yaml", yaml), Overrides.NONE))
                 .hasMessageContaining("t.yaml:4:46: unknown timer 'Foo'; expected one of ")
                 .hasMessageContaining("ElectionTimeout");
+    }
+
+    /** The timers of {@link Own}. */
+    private sealed interface OwnTimer extends Timer {
+        @Override
+        default void describe(Description to) {
+            to.word(getClass().getSimpleName());
+        }
+    }
+
+    private record Tock() implements OwnTimer {}
+
+    private record Tick() implements OwnTimer {}
+
+    private record Own(List<Class<? extends Timer>> timers) implements Protocol {
+        @Override
+        public String name() {
+            return "own";
+        }
+
+        @Override
+        public Node create(NodeContext context) {
+            return (from, message, out) -> {};
+        }
+    }
+
+    @Test
+    void anotherProtocolMayDeclareItsTimers() {
+        Source source = new Source(
+                "t.yaml",
+                SMALL.replace("raft", "own")
+                        + "faults: [{ at: 1s, timeout: { on: n1, timer: Foo } }]\n");
+
+        assertThatCode(() -> ScenarioLoader.load(source, Overrides.NONE, new Own(List.of())))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> ScenarioLoader.load(
+                        source, Overrides.NONE, new Own(List.of(OwnTimer.class))))
+                .hasMessageContainingAll(
+                        "unknown timer 'Foo'",
+                        Tick.class.getSimpleName(),
+                        Tock.class.getSimpleName());
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class Vocabulary {
     }
 
     public static List<String> timers(Protocol protocol) {
-        return TimerTypes.ofNodes(protocol.name());
+        return MessageTypes.names(protocol.timers());
     }
 
     /** A system's names of levels for {@code reads} or {@code writes}. */

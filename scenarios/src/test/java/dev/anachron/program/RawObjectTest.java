@@ -12,7 +12,7 @@ class RawObjectTest {
     void valuesKeepTheirText() throws Exception {
         RawObject object = RawObject.of(
                 " {\"a\": 1.50 , \"b\":[1, {\"x\": null}], \"c\":\"\\u00e4\\n\",\"d\":-7,\"e\":true} ");
-        assertThat(object.written())
+        assertThat(object.line())
                 .isEqualTo(
                         "{\"a\":1.50,\"b\":[1, {\"x\": null}],\"c\":\"\\u00e4\\n\",\"d\":-7,\"e\":true}");
         assertThat(object.text("c")).isEqualTo("ä\n");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class SpeechTest {
@@ -15,8 +16,9 @@ class SpeechTest {
 
     @Test
     void aCounterThatGrowsIsNeverAskedToShrink() {
-        assertThat(Speech.G_COUNTER.ask(new Command.Add("likes", 2, false)))
-                .isEqualTo("\"type\":\"add\",\"delta\":2");
+        assertThat(Objects.requireNonNull(Speech.G_COUNTER.ask(new Command.Add("likes", 2, false)))
+                        .line())
+                .isEqualTo("{\"type\":\"add\",\"delta\":2}");
         assertThat(Speech.G_COUNTER.ask(new Command.Add("likes", -2, false))).isNull();
     }
 

@@ -20,13 +20,13 @@ public record Action(Kind kind, String key, Value value, long version, String wr
 
     /** How a transaction uses an object. */
     public enum Kind {
-        READ(""),
+        READ("read"),
         /**
          * A read of all objects whose names begin alike; the value is the number of objects found.
          */
-        LOOKED(""),
+        LOOKED("read"),
         /** One object found by such a read. */
-        FOUND(""),
+        FOUND("read"),
         WRITE("wrote"),
         /** An item was added to the end of a list. */
         APPEND("appended");
@@ -35,6 +35,11 @@ public record Action(Kind kind, String key, Value value, long version, String wr
 
         Kind(String word) {
             this.word = word;
+        }
+
+        /** {@code read}, {@code wrote} or {@code appended}. */
+        public String verb() {
+            return word;
         }
 
         /** Whether it changes the object. */
@@ -54,16 +59,23 @@ public record Action(Kind kind, String key, Value value, long version, String wr
                 .collect(Collectors.joining(" ", "[ … ", " ]"));
     }
 
+    /** The object with its value, without a verb: {@code x=1}. */
+    public Described assignment() {
+        return this::describeAssignment;
+    }
+
     @Override
     public void describe(Description to) {
-        if (kind == Kind.LOOKED) {
-            to.put(key, value.text() + " objects");
-            return;
-        }
         if (kind.writes()) {
             to.word(kind.word);
         }
-        if (value instanceof Value.Int number) {
+        describeAssignment(to);
+    }
+
+    private void describeAssignment(Description to) {
+        if (kind == Kind.LOOKED) {
+            to.put(key, value.text() + " objects");
+        } else if (value instanceof Value.Int number) {
             to.assign(key, number.number());
         } else {
             to.put(key, brief(value));

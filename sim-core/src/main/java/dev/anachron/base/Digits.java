@@ -2,9 +2,11 @@ package dev.anachron.base;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Locale;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Rounds numbers for readers, but never to a misleading whole number: 0.9998 does not become 1. */
+/** Rounds and formats numbers, with the same result on every machine and in every locale. */
 public final class Digits {
     /**
      * A number that differs from a whole one only after these decimals counts as whole, since
@@ -14,11 +16,13 @@ public final class Digits {
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
+    private static final long[] POWERS = {1, 10, 100, 1_000, 10_000, 100_000, 1_000_000};
+
     private Digits() {}
 
     /**
      * The number with at most {@code decimals} decimals, or more if it would look like a whole
-     * number otherwise.
+     * number otherwise: 0.9998 does not become 1.
      *
      * @param number if it is not finite, the text is Infinity or NaN
      */
@@ -41,6 +45,60 @@ public final class Digits {
                 percent,
                 decimals,
                 rounded -> rounded.signum() == 0 || rounded.compareTo(HUNDRED) == 0);
+    }
+
+    /** The number with exactly this many decimals, rounded half up. */
+    public static String fixed(double number, int decimals) {
+        return String.format(Locale.ROOT, "%." + decimals + "f", number);
+    }
+
+    /**
+     * The number with at most this many decimals (up to 6), rounded half up. It is fast enough for
+     * the coordinates of pictures.
+     *
+     * @throws IllegalArgumentException if the number is not finite
+     */
+    public static String plain(double number, int decimals) {
+        if (!Double.isFinite(number)) {
+            throw new IllegalArgumentException(
+                    "a number to print must be finite, not " + text(number, 0));
+        }
+        long power = POWERS[decimals];
+        long scaled = Math.round(Math.abs(number) * power);
+        String sign = number < 0 && scaled != 0 ? "-" : "";
+        String fraction = Long.toString(scaled % power + power).substring(1);
+        int end = fraction.length();
+        while (end > 0 && fraction.charAt(end - 1) == '0') {
+            end--;
+        }
+        String whole = sign + scaled / power;
+        return end == 0 ? whole : whole + "." + fraction.substring(0, end);
+    }
+
+    /** About three significant digits: {@code 0.42}, {@code 4.25}, {@code 42.5}, {@code 425}. */
+    public static String brief(double number) {
+        double size = Math.abs(number);
+        return plain(number, size >= 100 ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : 3);
+    }
+
+    /**
+     * The number for a file, with at most this many decimals, rounded half to even; null for
+     * {@code NaN} and infinities.
+     */
+    public static @Nullable BigDecimal rounded(double number, int decimals) {
+        return Double.isFinite(number)
+                ? stripped(new BigDecimal(number).setScale(decimals, RoundingMode.HALF_EVEN))
+                : null;
+    }
+
+    /** Nanoseconds as milliseconds, exactly. */
+    public static BigDecimal millis(long nanos) {
+        return stripped(BigDecimal.valueOf(nanos, 6));
+    }
+
+    private static BigDecimal stripped(BigDecimal number) {
+        BigDecimal stripped = number.stripTrailingZeros();
+        return stripped.scale() < 0 ? stripped.setScale(0) : stripped;
     }
 
     /** {@code 4,000}. Java's formatter would take ten milliseconds to start. */

@@ -4,6 +4,7 @@ import dev.anachron.base.Shards.Shard;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Trace;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class Dossier {
     private static final Question<Collection<History>> BY_OBJECT =
             run -> run.history().byKey().values();
+
+    private static final Question<ClusterTimeline> TIMELINE =
+            run -> new ClusterTimeline(run.trace());
 
     private final Shard shard;
     private final History history;
@@ -79,6 +83,11 @@ public final class Dossier {
         return trace;
     }
 
+    /** The roles, stops, logs and versions of the nodes over time. */
+    public ClusterTimeline timeline() {
+        return answer(TIMELINE);
+    }
+
     /** The answer to a question, which is computed once. */
     public <T> T answer(Question<T> question) {
         @SuppressWarnings("unchecked") // what a question is mapped to is its answer
@@ -116,7 +125,7 @@ public final class Dossier {
                 .toList();
     }
 
-    /** The part to which a verdict's evidence belongs: an operation, or {@code n1: …}. */
+    /** The part to which a verdict's evidence belongs: that of an operation or of a node. */
     public Dossier part(Verdict verdict) {
         return parts().stream()
                 .filter(part -> verdict.evidence().stream().anyMatch(part::concerns))
@@ -127,6 +136,6 @@ public final class Dossier {
     private boolean concerns(Evidence evidence) {
         return evidence.operation() >= 0
                 ? history.operations().stream().anyMatch(o -> o.id() == evidence.operation())
-                : shard.nodes().stream().anyMatch(node -> evidence.text().startsWith(node + ": "));
+                : evidence.parties().stream().anyMatch(shard.nodes()::contains);
     }
 }

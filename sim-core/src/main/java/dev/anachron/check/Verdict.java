@@ -1,5 +1,6 @@
 package dev.anachron.check;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.Collections;
@@ -62,13 +63,36 @@ public record Verdict(
      * @param text what happened at this moment
      * @param noted the fact that it is about; null if it is about something else
      * @param entry the entry of a log that is missing somewhere; {@link Version#NONE} for none
+     * @param parties the nodes and clients that it is about, the one that acted first
      */
     public record Evidence(
             int operation,
             long atNanos,
             String text,
             @Nullable Noted noted,
-            Version entry) {
+            Version entry,
+            List<NodeId> parties) {
+        public Evidence {
+            parties = List.copyOf(parties);
+        }
+
+        /** Evidence about no party but the one that noted the fact. */
+        public Evidence(
+                int operation, long atNanos, String text, @Nullable Noted noted, Version entry) {
+            this(
+                    operation,
+                    atNanos,
+                    text,
+                    noted,
+                    entry,
+                    noted == null ? List.of() : List.of(noted.node()));
+        }
+
+        /** Evidence about parties, without a fact. */
+        public Evidence(int operation, long atNanos, String text, List<NodeId> parties) {
+            this(operation, atNanos, text, null, Version.NONE, parties);
+        }
+
         /** Evidence without a fact. */
         public Evidence(int operation, long atNanos, String text) {
             this(operation, atNanos, text, null, Version.NONE);

@@ -1,5 +1,7 @@
 package dev.anachron.client;
 
+import dev.anachron.base.Described;
+import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Response;
 
@@ -10,7 +12,7 @@ import java.util.TreeMap;
  * The answers of nodes to one request, of which some may be lies (Castro and Liskov, 1999, section
  * 4.1).
  */
-final class Answers {
+final class Answers implements Described {
     private final int needed;
     private final SortedMap<NodeId, Response.Done> byNode = new TreeMap<>();
 
@@ -26,5 +28,11 @@ final class Answers {
                                 && other.version().equals(done.version()))
                         .count()
                 >= needed;
+    }
+
+    /** Describes what the client waits for. */
+    @Override
+    public void describe(Description to) {
+        to.word("the same answer from").value(needed).word("nodes");
     }
 }

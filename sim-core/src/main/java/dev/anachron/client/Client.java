@@ -36,6 +36,15 @@ import org.jspecify.annotations.Nullable;
  * {@code info}, unless every attempt was refused.
  */
 public final class Client implements Node {
+    /** The timers that clients set, with or without a session. */
+    public static final List<Class<? extends Timer>> TIMERS = List.of(
+            NextOperation.class,
+            RetryDue.class,
+            WorkDone.class,
+            GiveUp.class,
+            ScriptStep.class,
+            SessionClient.AliveDue.class);
+
     // There is one operation under way at most, hence one timer of each kind.
     private static final Timer NEXT_OPERATION = new NextOperation();
     private static final Timer RETRY_DUE = new RetryDue();
@@ -185,6 +194,8 @@ public final class Client implements Node {
             if (current.answers == null || current.answers.agree(servedBy, done)) {
                 learn(current, done, from);
                 finish(Outcome.OK, done, servedBy, out);
+            } else {
+                out.waits(settings.id(), current.answers);
             }
             return;
         }

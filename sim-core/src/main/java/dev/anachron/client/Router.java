@@ -1,5 +1,7 @@
 package dev.anachron.client;
 
+import dev.anachron.base.Described;
+import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.spi.ConsistencyLevel;
@@ -30,7 +32,7 @@ public final class Router implements Node {
     /** The latest request of each client, which has at most one at a time. */
     private final SortedMap<NodeId, Passed> latest = new TreeMap<>();
 
-    private static final class Passed {
+    private static final class Passed implements Described {
         final Request request;
         final Session shard;
         NodeId asked;
@@ -41,6 +43,12 @@ public final class Router implements Node {
             this.request = request;
             this.shard = shard;
             this.asked = asked;
+        }
+
+        /** Describes what the router waits for. */
+        @Override
+        public void describe(Description to) {
+            to.value(asked + ", to which it had forwarded the request");
         }
 
         boolean isOlderThan(Request other) {
@@ -140,6 +148,7 @@ public final class Router implements Node {
     private void pass(Passed passed, NodeId node, Outbox out) {
         passed.asked = node;
         passed.shard.asked(node);
+        out.waits(passed.request.client(), passed);
         out.send(node, passed.request.by(context.self()));
     }
 

@@ -1,6 +1,7 @@
 package dev.anachron.client;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
@@ -53,6 +54,12 @@ public final class SessionClient implements Node {
     private final ClientSettings settings;
     private final Recipe recipe;
     private final ClientContext context;
+
+    // Every request waits for one of these, so they are made once.
+    private final transient Described answer =
+            to -> to.word("an answer from its server").value(server());
+    private final transient Described connection =
+            to -> to.word("a connection to").value(server());
 
     private int server;
     private Link link = Link.NONE;
@@ -322,12 +329,14 @@ public final class SessionClient implements Node {
     private void send(Request request, Outbox out) {
         waiting = request;
         out.send(server(), request);
+        out.waits(settings.id(), answer);
         out.setTimer(RETRY_DUE, settings.retryNanos());
     }
 
     private void connect(Outbox out) {
         link = Link.CONNECTING;
         out.send(server(), new Connect(session(), seen, watches));
+        out.waits(settings.id(), connection);
         out.setTimer(RETRY_DUE, settings.retryNanos());
     }
 
@@ -425,6 +434,11 @@ public final class SessionClient implements Node {
             @Override
             public void note(Fact fact) {
                 out.note(fact);
+            }
+
+            @Override
+            public void waits(Described what) {
+                out.waits(settings.id(), what);
             }
         };
     }

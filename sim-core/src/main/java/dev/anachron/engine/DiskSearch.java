@@ -5,6 +5,7 @@ import dev.anachron.client.Router;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Node;
 import dev.anachron.storage.Disk;
+import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -54,8 +55,8 @@ final class DiskSearch {
             found.add(restarted);
             return; // it cannot be read
         }
-        Effects effects = new Effects(kernel.lists());
-        effects.open();
+        Effects effects = new Effects(kernel.lists(), null);
+        effects.open(TraceEvent.NO_INPUT);
         try {
             Node node = kernel.create(process);
             List<Fact.Stored> onDisk = node.found();

@@ -1,5 +1,6 @@
 package dev.anachron.engine;
 
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.Durable;
@@ -7,6 +8,7 @@ import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Timer;
+import dev.anachron.trace.Reason;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -77,11 +79,19 @@ final class Effects implements Outbox {
     /** Whether a handler of the process is running. */
     private boolean open;
 
-    Effects(Pool pool) {
+    /** The input that the handler got. */
+    int cause;
+
+    /** Null if the handler is not part of the run. */
+    private final @Nullable SimProcess process;
+
+    Effects(Pool pool, @Nullable SimProcess process) {
+        this.process = process;
         this.pool = pool;
     }
 
-    void open() {
+    void open(int input) {
+        cause = input;
         if (lists == Lists.NONE) {
             lists = pool.take();
         }
@@ -171,5 +181,23 @@ final class Effects implements Outbox {
             lists.facts = Arrays.copyOf(lists.facts, 2 * factCount);
         }
         lists.facts[factCount++] = fact;
+    }
+
+    @Override
+    public void refuses(NodeId asker, Described why) {
+        explain(Reason.Kind.REFUSES, asker, why);
+    }
+
+    @Override
+    public void waits(NodeId asker, Described what) {
+        explain(Reason.Kind.WAITS, asker, what);
+    }
+
+    private void explain(Reason.Kind kind, NodeId asker, Described why) {
+        need(asker, "node or client that asked");
+        need(why, "reason");
+        if (process != null) {
+            process.explain(kind, asker, why);
+        }
     }
 }

@@ -12,6 +12,7 @@ import dev.anachron.fault.World;
 import dev.anachron.network.Flight;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.Administer;
+import dev.anachron.trace.FaultType;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,6 +40,7 @@ final class FaultWorld implements World {
     /** The number of its actions that are still planned. */
     private int ahead;
 
+    private FaultType type = FaultType.OTHER;
     private long struckAtNanos;
     private long endedAtNanos = SimTime.NEVER;
 
@@ -108,12 +110,13 @@ final class FaultWorld implements World {
 
     void strike(Fault fault) {
         struckAtNanos = kernel.loop().nowNanos();
+        type = fault.type();
         Strike fresh = fault.inject(this);
         struck = fresh;
         if (fresh.heal() == null) {
             endedAtNanos = struckAtNanos;
         }
-        kernel.recorder().faultChanged(struckAtNanos, index, true, fresh);
+        kernel.recorder().faultChanged(struckAtNanos, index, true, type, fresh);
     }
 
     void heal() {
@@ -134,7 +137,7 @@ final class FaultWorld implements World {
 
     private void over(Strike past) {
         endedAtNanos = kernel.loop().nowNanos();
-        kernel.recorder().faultChanged(endedAtNanos, index, false, past);
+        kernel.recorder().faultChanged(endedAtNanos, index, false, type, past);
     }
 
     private boolean isOver() {
@@ -183,7 +186,8 @@ final class FaultWorld implements World {
                 effects.byKind(),
                 List.copyOf(grips),
                 index,
-                first.index);
+                first.index,
+                type);
     }
 
     // World
@@ -292,7 +296,7 @@ final class FaultWorld implements World {
     public void restart(NodeId node) {
         SimProcess process = kernel.process(node);
         if (!process.isUp()) {
-            kernel.restart(process);
+            kernel.restart(process, index);
             if (process.isUp()) {
                 count("restarts");
             }

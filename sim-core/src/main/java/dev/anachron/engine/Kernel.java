@@ -25,6 +25,7 @@ import dev.anachron.spi.Service;
 import dev.anachron.storage.Disk;
 import dev.anachron.trace.Aftermath;
 import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import dev.anachron.workload.Recipe;
 import dev.anachron.workload.Workload;
@@ -156,9 +157,14 @@ final class Kernel implements Charges {
                 draws);
         // Last, since it touches disks and random streams.
         DiskSearch disks = new DiskSearch(this);
+        CauseRecorder causes = recorder.causes;
         Aftermath aftermath = new Aftermath(
-                disks.found(), liars, others.isEmpty() ? protocol.finalState(disks.nodes()) : null);
-        return run.with(run.trace().with(aftermath));
+                disks.found(),
+                liars,
+                others.isEmpty() ? protocol.finalState(disks.nodes()) : null,
+                causes == null ? new TreeMap<>() : causes.underWay());
+        return run.with(
+                run.trace().with(aftermath).with(causes == null ? List.of() : causes.reasons()));
     }
 
     /** The time that the run has reached. */
@@ -212,6 +218,7 @@ final class Kernel implements Charges {
             ScriptStep step = setup.script().get(i);
             Client.ScriptStep due =
                     new Client.ScriptStep(i, step.command(), step.level(), step.asks());
+            recorder.causedBy(TraceEvent.NO_INPUT);
             process(step.client()).arm(due, step.atNanos());
         }
     }
@@ -458,16 +465,16 @@ final class Kernel implements Charges {
         return parties.stream().map(party -> party.id).toList();
     }
 
-    void restart(SimProcess process) {
+    void restart(SimProcess process, int fault) {
         Culprits crashes = process.downBy;
         int unreadableBy = process.disk.recover();
         if (unreadableBy == Disk.NOBODY) {
             Node fresh = create(process);
             recorder.processChanged(
-                    loop.nowNanos(), process, Change.RESTARTED, process.found(fresh));
+                    loop.nowNanos(), process, Change.RESTARTED, process.found(fresh), fault);
             process.start(fresh);
         } else {
-            recorder.processChanged(loop.nowNanos(), process, Change.REFUSED);
+            recorder.processChanged(loop.nowNanos(), process, Change.REFUSED, unreadableBy);
             count(unreadableBy, "startsRefused");
             process.downBy = Culprits.NONE.with(unreadableBy);
         }

@@ -9,6 +9,7 @@ import dev.anachron.network.Link;
 import dev.anachron.network.LinkRule;
 import dev.anachron.network.Network;
 import dev.anachron.spi.Message;
+import dev.anachron.trace.Disturbance.Effect;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -107,8 +108,10 @@ final class Post implements Network.Carrier {
     }
 
     /** Drops a message that has arrived here. */
-    void refuse(NodeId sender, Message message, long word, String why) {
-        recorder.dropped(loop.nowNanos(), number(word), sender, from.id, message, from.id + why);
+    void refuse(NodeId sender, Message message, long word, Effect effect, int fault) {
+        String why = from.id + (effect == Effect.RECEIVER_DOWN ? " is down" : " has a full queue");
+        recorder.dropped(
+                loop.nowNanos(), number(word), sender, from.id, message, why, effect, fault);
     }
 
     private Route routeTo(NodeId receiver, Message message) {
@@ -157,6 +160,9 @@ final class Post implements Network.Carrier {
             kernel.count(fault, fate.effect());
         }
         Envelope envelope = flight.envelope();
+        if (recorder.causes != null) {
+            recorder.causes.disturbed(envelope.id(), fate, fault);
+        }
         if (fate instanceof Fate.Drop drop) {
             recorder.dropped(
                     loop.nowNanos(),
@@ -164,7 +170,9 @@ final class Post implements Network.Carrier {
                     from.id,
                     envelope.to(),
                     envelope.message(),
-                    drop.why());
+                    drop.why(),
+                    Effect.LOST,
+                    fault);
         } else if (fate instanceof Fate.Alter alter) {
             recorder.altered(loop.nowNanos(), envelope.id(), alter.into());
         } else if (fate instanceof Fate.Hold) {

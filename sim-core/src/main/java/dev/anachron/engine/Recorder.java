@@ -16,7 +16,10 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
-import dev.anachron.trace.Deed;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.Disturbance.Effect;
+import dev.anachron.trace.FaultDescription;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceSink;
 import dev.anachron.trace.WaitingRequests;
@@ -53,6 +56,14 @@ final class Recorder {
     /** Counts the requests of clients if the trace will not show them. */
     private final @Nullable WaitingRequests requests;
 
+    /** Null unless all events are kept. */
+    final @Nullable CauseRecorder causes;
+
+    /** The number of the latest input, and of the one whose handler makes the present events. */
+    private int inputs;
+
+    private int cause;
+
     private final Digest digest = new Digest();
     private final Fingerprint fingerprint = new Fingerprint();
     /**
@@ -79,6 +90,17 @@ final class Recorder {
         boolean insightsOnly = sink != null && sink.wantsInsightsOnly();
         this.sink = insightsOnly ? null : sink;
         this.requests = insightsOnly ? new WaitingRequests() : null;
+        this.causes = this.sink == null ? null : new CauseRecorder();
+    }
+
+    /** The input whose handler makes the present events. */
+    int cause() {
+        return cause;
+    }
+
+    /** The next events are effects of this input. */
+    void causedBy(int input) {
+        cause = input;
     }
 
     /** Introduces a node or client. From now on the hash uses its index instead of its name. */
@@ -139,7 +161,7 @@ final class Recorder {
             digest.mix(atNanos, parties, messageFingerprint);
         }
         if (sink != null) {
-            sink.take(new TraceEvent.Sent(atNanos, id, from.id, to.id, message));
+            sink.take(new TraceEvent.Sent(atNanos, id, from.id, to.id, message, cause));
         } else if (requests != null && message instanceof Request) {
             requests.sent(atNanos, id, to.id);
         }
@@ -150,6 +172,7 @@ final class Recorder {
             long atNanos, long arrivedNanos, long id, NodeId from, SimProcess to, Message message) {
         lastNanos = atNanos;
         delivered++;
+        cause = ++inputs;
         if (digesting) {
             boolean late = arrivedNanos != atNanos;
             digest.mix(atNanos, id, kindAndParties(DELIVERED, to.index, late ? 1 : 0));
@@ -157,14 +180,23 @@ final class Recorder {
                 digest.mix(arrivedNanos);
             }
         }
-        if (sink != null) {
-            sink.take(new TraceEvent.Delivered(atNanos, arrivedNanos, id, from, to.id, message));
+        if (sink != null && causes != null) {
+            sink.take(new TraceEvent.Delivered(
+                    atNanos, arrivedNanos, id, from, to.id, message, cause, causes.ended(id)));
         } else if (requests != null && message instanceof Request) {
             requests.left(atNanos, id);
         }
     }
 
-    void dropped(long atNanos, long id, NodeId from, NodeId to, Message message, String why) {
+    void dropped(
+            long atNanos,
+            long id,
+            NodeId from,
+            NodeId to,
+            Message message,
+            String why,
+            Effect effect,
+            int fault) {
         lastNanos = atNanos;
         dropped++;
         if (digesting) {
@@ -176,8 +208,10 @@ final class Recorder {
             digest.mix(id);
             digest.mix(lastWhyHash);
         }
-        if (sink != null) {
-            sink.take(new TraceEvent.Dropped(atNanos, id, from, to, message, why));
+        if (sink != null && causes != null) {
+            causes.ended(id);
+            sink.take(new TraceEvent.Dropped(
+                    atNanos, id, from, to, message, why, new Disturbance(effect, fault)));
         } else if (requests != null && message instanceof Request) {
             requests.left(atNanos, id);
         }
@@ -192,7 +226,9 @@ final class Recorder {
         }
     }
 
-    void timerFired(long atNanos, long dueNanos, SimProcess process, Timer timer) {
+    void timerFired(long atNanos, long dueNanos, SimProcess process, Timers.Entry entry) {
+        Timer timer = entry.timer;
+        cause = ++inputs;
         lastNanos = atNanos;
         if (digesting) {
             timer.describe(fingerprint.begin());
@@ -202,7 +238,8 @@ final class Recorder {
             }
         }
         if (sink != null) {
-            sink.take(new TraceEvent.TimerFired(atNanos, dueNanos, process.id, timer));
+            sink.take(new TraceEvent.TimerFired(
+                    atNanos, dueNanos, process.id, timer, cause, entry.cause));
         }
     }
 
@@ -213,7 +250,7 @@ final class Recorder {
             digestDescribed(atNanos, SAVED, process.index, 0);
         }
         if (sink != null) {
-            sink.take(new TraceEvent.Saved(atNanos, process.id, durable));
+            sink.take(new TraceEvent.Saved(atNanos, process.id, durable, cause));
         }
     }
 
@@ -224,7 +261,7 @@ final class Recorder {
             digestDescribed(atNanos, NOTED, process.index, 0);
         }
         if (insights != null) {
-            insights.take(new TraceEvent.Noted(atNanos, process.id, fact));
+            insights.take(new TraceEvent.Noted(atNanos, process.id, fact, cause));
         }
     }
 
@@ -250,7 +287,7 @@ final class Recorder {
             digest.mix(client);
         }
         if (sink != null) {
-            sink.take(new TraceEvent.Invoked(atNanos, operation, client, command));
+            sink.take(new TraceEvent.Invoked(atNanos, operation, client, command, cause));
         }
     }
 
@@ -269,13 +306,14 @@ final class Recorder {
             digest.mix(outcome);
         }
         if (sink != null) {
-            sink.take(
-                    new TraceEvent.Completed(atNanos, operation, client, command, outcome, value));
+            sink.take(new TraceEvent.Completed(
+                    atNanos, operation, client, command, outcome, value, cause));
         }
     }
 
-    void processChanged(long atNanos, SimProcess process, TraceEvent.ProcessChanged.Change change) {
-        processChanged(atNanos, process, change, null);
+    void processChanged(
+            long atNanos, SimProcess process, TraceEvent.ProcessChanged.Change change, int fault) {
+        processChanged(atNanos, process, change, null, fault);
     }
 
     /** Records a change of a process, and what it found on its disk; see {@link Node#found}. */
@@ -283,14 +321,15 @@ final class Recorder {
             long atNanos,
             SimProcess process,
             TraceEvent.ProcessChanged.Change change,
-            @Nullable List<Fact.Stored> found) {
+            @Nullable List<Fact.Stored> found,
+            int fault) {
         lastNanos = atNanos;
         if (digesting) {
             digest(atNanos, PROCESS, process.index, 0);
             digest.mix(change.name());
         }
         if (insights != null) {
-            insights.take(new TraceEvent.ProcessChanged(atNanos, process.id, change, found));
+            insights.take(new TraceEvent.ProcessChanged(atNanos, process.id, change, found, fault));
         }
         if (requests != null && change == TraceEvent.ProcessChanged.Change.CRASHED) {
             requests.crashed(atNanos, process.id);
@@ -320,7 +359,7 @@ final class Recorder {
         return lastFaultNanos;
     }
 
-    void faultChanged(long atNanos, int fault, boolean began, Fault.Strike strike) {
+    void faultChanged(long atNanos, int fault, boolean began, FaultType type, Fault.Strike strike) {
         String what = strike.what();
         lastFaultNanos = atNanos;
         lastNanos = atNanos;
@@ -330,9 +369,12 @@ final class Recorder {
         }
         if (insights != null) {
             Fault.Telling telling = strike.telling();
-            Deed deed = new Deed(
-                    strike.parties(), began ? telling.began() : telling.ended(), telling.lies());
-            insights.take(new TraceEvent.FaultChanged(atNanos, fault, began, what, deed));
+            FaultDescription description = new FaultDescription(
+                    type,
+                    strike.parties(),
+                    began ? telling.began() : telling.ended(),
+                    telling.lies());
+            insights.take(new TraceEvent.FaultChanged(atNanos, fault, began, what, description));
         }
     }
 }

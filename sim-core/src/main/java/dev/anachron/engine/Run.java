@@ -5,6 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.fault.Targets;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.States;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -91,9 +92,34 @@ public record Run(
             SortedMap<String, Long> effects,
             List<Gripped> links,
             int number,
-            int planned) {
+            int planned,
+            FaultType type) {
         /** Target words that stand for several nodes. */
         private static final List<String> PLURAL = List.of("followers", "backups", Targets.CLIENTS);
+
+        /** A report on a fault of no known type. */
+        public FaultReport(
+                long atNanos,
+                long untilNanos,
+                String what,
+                List<NodeId> parties,
+                List<String> nobody,
+                SortedMap<String, Long> effects,
+                List<Gripped> links,
+                int number,
+                int planned) {
+            this(
+                    atNanos,
+                    untilNanos,
+                    what,
+                    parties,
+                    nobody,
+                    effects,
+                    links,
+                    number,
+                    planned,
+                    FaultType.OTHER);
+        }
 
         /** A report on a fault with the number 0. */
         public FaultReport(
@@ -104,7 +130,7 @@ public record Run(
                 List<String> nobody,
                 SortedMap<String, Long> effects,
                 List<Gripped> links) {
-            this(atNanos, untilNanos, what, parties, nobody, effects, links, 0, 0);
+            this(atNanos, untilNanos, what, parties, nobody, effects, links, 0, 0, FaultType.OTHER);
         }
 
         /** A report on a fault without links. */

@@ -1,5 +1,6 @@
 package dev.anachron.engine;
 
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.network.Flight;
@@ -13,6 +14,9 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
 import dev.anachron.storage.Disk;
+import dev.anachron.trace.Disturbance.Effect;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import java.util.Comparator;
 import java.util.List;
@@ -92,8 +96,8 @@ final class SimProcess {
         this.clock = clock;
         this.disk = new Disk<>(workTime.flushEveryNanos(), kernel);
         this.kernel = kernel;
-        this.effects = new Effects(kernel.lists());
-        this.urgent = new Effects(kernel.lists());
+        this.effects = new Effects(kernel.lists(), this);
+        this.urgent = new Effects(kernel.lists(), this);
         this.loop = kernel.loop();
         this.recorder = kernel.recorder();
         this.charges = kernel;
@@ -166,7 +170,8 @@ final class SimProcess {
         node = fresh;
         starting = true;
         downBy = Culprits.NONE;
-        effects.open();
+        recorder.causedBy(TraceEvent.NO_INPUT);
+        effects.open(TraceEvent.NO_INPUT);
         try {
             fresh.start(effects);
         } catch (RuntimeException e) {
@@ -190,14 +195,14 @@ final class SimProcess {
         timers.clear();
         frozenBy = Culprits.NONE;
         freezesWithin = Culprits.NONE;
-        recorder.processChanged(loop.nowNanos(), this, Change.CRASHED);
+        recorder.processChanged(loop.nowNanos(), this, Change.CRASHED, byFault);
         kernel.changed(this);
     }
 
     /** The process stops where it is: a handler at work will go on from there when it wakes. */
     void pause(int byFault) {
         if (!isFrozen()) {
-            recorder.processChanged(loop.nowNanos(), this, Change.PAUSED);
+            recorder.processChanged(loop.nowNanos(), this, Change.PAUSED, byFault);
             if (job.isBusy()) {
                 charges.count(byFault, "handlersInterrupted");
             }
@@ -223,7 +228,7 @@ final class SimProcess {
         if (!froze || !frozenBy.isEmpty()) {
             return;
         }
-        recorder.processChanged(loop.nowNanos(), this, Change.RESUMED);
+        recorder.processChanged(loop.nowNanos(), this, Change.RESUMED, byFault);
         backlog.addAll(door);
         backlog.addAll(late);
         job.thaw();
@@ -269,10 +274,10 @@ final class SimProcess {
     /** A message comes to the door; the number says which, and from whom. */
     void arrive(NodeId from, Message message, long word) {
         if (node == null) {
-            post.refuse(from, message, word, " is down");
+            post.refuse(from, message, word, Effect.RECEIVER_DOWN, downBy.last());
             charges.count(downBy.last(), "messagesDropped");
         } else if (message instanceof Request && isFull()) {
-            post.refuse(from, message, word, " has a full queue");
+            post.refuse(from, message, word, Effect.QUEUE_FULL, Charges.NOBODY);
         } else if (job.isFrozen()) {
             door.add(message, word, loop.nowNanos());
             requestsWaiting += message instanceof Request ? 1 : 0;
@@ -295,7 +300,7 @@ final class SimProcess {
 
     /** A handler that does not wait for the disk takes no time, and saves nothing. */
     private void handleUrgent(Runnable handler, String what) {
-        urgent.open();
+        urgent.open(recorder.cause());
         try {
             handler.run();
         } catch (RuntimeException e) {
@@ -312,13 +317,20 @@ final class SimProcess {
 
     private void deliver(NodeId from, Message message, long word, long arrivedNanos) {
         recorder.delivered(loop.nowNanos(), arrivedNanos, Post.number(word), from, this, message);
-        effects.open();
+        effects.open(recorder.cause());
         try {
             node().onMessage(from, message, effects);
         } catch (RuntimeException e) {
             throw failed("handling " + message.text() + " from " + from, e);
         }
         work(message);
+    }
+
+    /** Records a reason that the running handler gives. */
+    void explain(Reason.Kind kind, NodeId party, Described why) {
+        if (recorder.causes != null) {
+            recorder.causes.reason(loop.nowNanos(), id, recorder.cause(), kind, party, why);
+        }
     }
 
     private SimulationException failed(String doing, RuntimeException e) {
@@ -331,6 +343,7 @@ final class SimProcess {
     /** Sets a timer for an instant of this process's own clock. */
     void arm(Timer timer, long localDueNanos) {
         Timers.Entry entry = timers.arm(timer, localDueNanos, clock.trueAt(localDueNanos));
+        entry.cause = recorder.cause();
         entry.properlyDueNanos = clock.trueAtOwnPace(localDueNanos, entry.dueNanos);
         ask(entry);
     }
@@ -389,7 +402,7 @@ final class SimProcess {
             Timer timer = entry.timer;
             timers.disarm(entry);
             clock.rang(entry.dueNanos, entry.properlyDueNanos);
-            recorder.timerFired(loop.nowNanos(), entry.dueNanos, this, timer);
+            recorder.timerFired(loop.nowNanos(), entry.dueNanos, this, entry);
             handleUrgent(() -> node().onTimer(timer, urgent), "its timer " + timer.text());
         } else if (job.isBusy()) {
             entry.waiting = true;
@@ -412,9 +425,11 @@ final class SimProcess {
         timers.disarm(entry);
         clock.rang(dueNanos, entry.properlyDueNanos);
         if (timer.isTraced()) {
-            recorder.timerFired(loop.nowNanos(), dueNanos, this, timer);
+            recorder.timerFired(loop.nowNanos(), dueNanos, this, entry);
+        } else {
+            recorder.causedBy(entry.cause);
         }
-        effects.open();
+        effects.open(recorder.cause());
         try {
             node().onTimer(timer, effects);
         } catch (RuntimeException e) {
@@ -487,6 +502,7 @@ final class SimProcess {
         job.end();
         writing = false;
         starting = false;
+        recorder.causedBy(effects.cause);
         if (effects.saveCount > 0) {
             disk.done(now);
         }

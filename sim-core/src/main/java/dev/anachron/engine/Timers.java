@@ -40,6 +40,9 @@ final class Timers {
         /** The number of its current event in the queue, from 1; earlier events are ignored. */
         long question;
 
+        /** The input whose handler set it last. */
+        int cause;
+
         Entry(Timer timer) {
             this.timer = timer;
         }

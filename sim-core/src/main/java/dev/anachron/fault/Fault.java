@@ -2,6 +2,7 @@ package dev.anachron.fault;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.FaultType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,16 @@ import org.jspecify.annotations.Nullable;
 public interface Fault {
     /** Begins the fault, and resolves its targets. */
     Strike inject(World world);
+
+    /** What it does. */
+    default FaultType type() {
+        return FaultType.OTHER;
+    }
+
+    /** Whether it divides parties into groups that cannot reach each other in either direction. */
+    default boolean splits() {
+        return false;
+    }
 
     /** The failures that it causes. A fault that does not say may cause any. */
     default List<FailureMode> failureModes() {

@@ -89,7 +89,12 @@ public record Operation(
 
     /** {@code c1 read x → 3}, the form in explanations. */
     public String text() {
+        return client + " " + textWithoutClient();
+    }
+
+    /** {@code read x → 3}, or {@code write x=4 (info)}. */
+    public String textWithoutClient() {
         String result = ok() && command.answers() ? " → " + Value.brief(value) : "";
-        return client + " " + command.text() + result + (ok() ? "" : " (" + outcome.text() + ")");
+        return command.text() + result + (ok() ? "" : " (" + outcome.text() + ")");
     }
 }

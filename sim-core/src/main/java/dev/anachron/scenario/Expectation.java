@@ -6,12 +6,50 @@ package dev.anachron.scenario;
  * @param subject the name of a checker or a measure
  * @param demand the demand
  * @param sense the seeds to which it applies
- * @param text as written: {@code linearizable: violated}
+ * @param written its words in the scenario
  */
-public record Expectation(String subject, Demand demand, Sense sense, String text) {
+public record Expectation(String subject, Demand demand, Sense sense, Written written) {
+    /** An expectation with its line in a scenario: {@code linearizable: violated}. */
+    public Expectation(String subject, Demand demand, Sense sense, String text) {
+        this(subject, demand, sense, Written.read(text));
+    }
+
     /** An expectation for every seed. */
     public Expectation(String subject, Demand demand, String text) {
         this(subject, demand, Sense.ALWAYS, text);
+    }
+
+    /** As written: {@code linearizable: violated}. */
+    public String text() {
+        return written.text();
+    }
+
+    /**
+     * The parts of an expectation's line, in its author's spelling.
+     *
+     * @param demand {@code sometimes > 4s}
+     * @param bound the demand without its sense and its relation: {@code 4s}
+     */
+    public record Written(String subject, String demand, String bound) {
+        private static final String COLON = ": ";
+
+        /** Reads a line as scenarios and stored results have it. */
+        public static Written read(String line) {
+            int colon = line.indexOf(COLON);
+            if (colon < 0) {
+                return new Written(line, "", "");
+            }
+            String demand = line.substring(colon + COLON.length());
+            return new Written(
+                    line.substring(0, colon),
+                    demand,
+                    demand.strip().replaceFirst("^(sometimes\\s+)?[<>=]*\\s*", ""));
+        }
+
+        /** The whole line. */
+        public String text() {
+            return demand.isEmpty() ? subject : subject + COLON + demand;
+        }
     }
 
     /** The seeds to which an expectation applies. The scenario's own seed is always one of them. */

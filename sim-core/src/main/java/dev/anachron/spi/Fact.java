@@ -21,9 +21,21 @@ public sealed interface Fact extends Described {
      * @param role the protocol's own word, for example {@code leader}
      * @param era the protocol's word for an epoch: {@code term}, {@code view}; not part of the description
      * @param leads whether a node in this role orders the writes of the others; not part of the description
+     * @param stands whether a node in this role asks others to let it lead; not part of the description
      */
-    record Role(String role, String era, long epoch, boolean leads) implements Fact {
+    record Role(String role, String era, long epoch, boolean leads, boolean stands)
+            implements Fact {
         private static final List<String> LEADING = List.of("leader", "primary");
+        private static final List<String> STANDING =
+                List.of("candidate", "pre-candidate", "looking", "proposer");
+
+        /**
+         * A role that stands for election if it does not lead and its word is {@code candidate}, {@code pre-candidate},
+         * {@code looking} or {@code proposer}.
+         */
+        public Role(String role, String era, long epoch, boolean leads) {
+            this(role, era, epoch, leads, !leads && STANDING.contains(role));
+        }
 
         /** A role that leads if its word is {@code leader} or {@code primary}. */
         public Role(String role, String era, long epoch) {
@@ -334,6 +346,19 @@ public sealed interface Fact extends Described {
      *     since {@code how} says it
      */
     record Served(NodeId client, long serial, Described how, List<Heard> heard) implements Fact {
+        /** How a replica answers that asks nobody and keeps no log. */
+        public static final Described OWN_COPY = new Described() {
+            @Override
+            public void describe(Description to) {
+                to.word("own state, as it is");
+            }
+
+            @Override
+            public String prose() {
+                return "its own copy";
+            }
+        };
+
         /** The version of the object that a replica had; {@link Version#NONE} for none. */
         public record Heard(NodeId replica, Version version) {}
 

@@ -2,7 +2,7 @@ package dev.anachron.spi;
 
 import dev.anachron.base.Described;
 import dev.anachron.base.RandomStream;
-
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +22,14 @@ public interface Message extends Described {
      */
     default boolean isUrgent() {
         return false;
+    }
+
+    /**
+     * The sessions of clients that the sender reports to be alive, such as {@code c1/2}. For the receiver this counts as
+     * a sign of life of each.
+     */
+    default List<String> liveSessions() {
+        return List.of();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.anachron.spi;
 
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 
 /**
@@ -31,4 +32,19 @@ public interface Outbox {
 
     /** Notes a fact for checkers and reports. No node or client sees it. */
     void note(Fact fact);
+
+    /**
+     * Says why this node does not do what a node or client has asked of it, for stories. It sends nothing, and changes
+     * no hash.
+     *
+     * @param why a clause in the past tense: {@code its log was more up to date}
+     */
+    default void refuses(NodeId asker, Described why) {}
+
+    /**
+     * Says for what this node waits before it can answer a node or client, for stories. It changes no hash.
+     *
+     * @param what such as {@code a majority of the acceptors}
+     */
+    default void waits(NodeId asker, Described what) {}
 }

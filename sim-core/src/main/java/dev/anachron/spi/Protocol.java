@@ -34,6 +34,14 @@ public interface Protocol extends EarlierHooks {
         return List.of();
     }
 
+    /**
+     * The types of the timers that nodes set: records, or a sealed interface of them. A scenario may name one by its
+     * class, whose name must be the first word of its description. If there are none, every name is taken for right.
+     */
+    default List<Class<? extends Timer>> timers() {
+        return List.of();
+    }
+
     /** The interface of such a cluster for clients. */
     default Service service(Deployment deployment) {
         return EarlierHooks.service(this, deployment);

@@ -5,6 +5,7 @@ import dev.anachron.spi.FinalState;
 import dev.anachron.trace.TraceEvent.Insight;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -18,11 +19,13 @@ import org.jspecify.annotations.Nullable;
  *     a restart, and the facts that it would note if it started then
  * @param liars the nodes that were traitors at some time, whose data does not count
  * @param finalState what the nodes of all shards hold together; null if their protocol does not say
+ * @param underWay by their ids, the disturbed messages that no receiver has taken up
  */
 public record Aftermath(
         List<Insight> onDisks,
         SortedSet<NodeId> liars,
-        @Nullable FinalState finalState) {
+        @Nullable FinalState finalState,
+        SortedMap<Long, Disturbance> underWay) {
     /** For a run without traitors, in which all nodes were up at the end. */
     public static final Aftermath NONE = new Aftermath(List.of(), Collections.emptySortedSet());
 
@@ -32,7 +35,7 @@ public record Aftermath(
 
     /** Without a final state. */
     public Aftermath(List<Insight> onDisks, SortedSet<NodeId> liars) {
-        this(onDisks, liars, null);
+        this(onDisks, liars, null, Collections.emptySortedMap());
     }
 
     /** The part that concerns these nodes. */
@@ -42,6 +45,7 @@ public record Aftermath(
                         .filter(event -> concerned.test(new NodeId(event.place())))
                         .toList(),
                 liars.stream().filter(concerned).collect(Collectors.toCollection(TreeSet::new)),
-                finalState);
+                finalState,
+                underWay);
     }
 }

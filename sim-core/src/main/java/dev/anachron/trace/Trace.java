@@ -20,13 +20,25 @@ import java.util.stream.Stream;
  * @param shards the division of the cluster
  * @param visibility the times that a continuation of the run measured; empty if there was none
  * @param aftermath the data on disks at the end, and the traitors
+ * @param reasons why nodes refused or waited, in the order of time; empty unless all events were kept
  */
 public record Trace(
-        Events events, String hash, Shards shards, Visibility visibility, Aftermath aftermath) {
+        Events events,
+        String hash,
+        Shards shards,
+        Visibility visibility,
+        Aftermath aftermath,
+        List<Reason> reasons) {
     /** For a history without a trace. */
     public static final Trace NONE = new Trace(List.of(), "");
 
     private static final Events NOT_KEPT = new NotKept();
+
+    /** A trace whose nodes gave no reasons. */
+    public Trace(
+            Events events, String hash, Shards shards, Visibility visibility, Aftermath aftermath) {
+        this(events, hash, shards, visibility, aftermath, List.of());
+    }
 
     /** A trace without traitors and with all nodes up at the end. */
     public Trace(Events events, String hash, Shards shards, Visibility visibility) {
@@ -43,12 +55,17 @@ public record Trace(
 
     /** The same trace with these measurements. */
     public Trace with(Visibility measured) {
-        return new Trace(events, hash, shards, measured, aftermath);
+        return new Trace(events, hash, shards, measured, aftermath, reasons);
     }
 
     /** The same trace with this state at the end. */
     public Trace with(Aftermath found) {
-        return new Trace(events, hash, shards, visibility, found);
+        return new Trace(events, hash, shards, visibility, found, reasons);
+    }
+
+    /** The same trace with these reasons. */
+    public Trace with(List<Reason> given) {
+        return new Trace(events, hash, shards, visibility, aftermath, given);
     }
 
     /** A trace that has only a hash, since its events were not kept. */
@@ -62,7 +79,8 @@ public record Trace(
     public Trace of(Shard shard) {
         Shards alone = Shards.undivided(shard.nodes());
         Aftermath near = aftermath.of(party -> !shards.isElsewhere(party, shard));
-        return new Trace(new ShardEvents(events, shards, shard), hash, alone, visibility, near);
+        return new Trace(
+                new ShardEvents(events, shards, shard), hash, alone, visibility, near, reasons);
     }
 
     /** One trace per shard; the whole trace if the cluster is not divided. */

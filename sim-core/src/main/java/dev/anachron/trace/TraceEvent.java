@@ -16,8 +16,31 @@ import org.jspecify.annotations.Nullable;
 
 /** One event. The set of kinds is closed, so that readers of a trace know all of them. */
 public sealed interface TraceEvent {
+    /** In place of the number of an input, for the start of a process and for events outside of handlers. */
+    int NO_INPUT = 0;
+
+    /** In place of the number of a fault. */
+    int NO_FAULT = -1;
+
     /** True time. */
     long atNanos();
+
+    /**
+     * The number of the {@link Input} whose handler made this event, or set this timer. The cause of a delivery or a loss
+     * is the {@link Sent} with the same id. Causes are part of neither texts nor hashes.
+     */
+    default int cause() {
+        return NO_INPUT;
+    }
+
+    /** An event with which a handler begins. */
+    sealed interface Input extends TraceEvent {
+        /** Counts the inputs of a run. It wraps around in a very long run, so it only tells recent ones apart. */
+        int number();
+
+        /** The node or client that handles it. */
+        NodeId process();
+    }
 
     /** The place of the event: for a message the sender, for a fault its kind. */
     String place();
@@ -53,8 +76,12 @@ public sealed interface TraceEvent {
     }
 
     /** A message left its sender. */
-    record Sent(long atNanos, long id, NodeId from, NodeId to, Message message)
+    record Sent(long atNanos, long id, NodeId from, NodeId to, Message message, int cause)
             implements TraceEvent {
+        public Sent(long atNanos, long id, NodeId from, NodeId to, Message message) {
+            this(atNanos, id, from, to, message, NO_INPUT);
+        }
+
         @Override
         public String place() {
             return from.name();
@@ -76,10 +103,28 @@ public sealed interface TraceEvent {
      *
      * @param arrivedNanos when it arrived; earlier than {@code atNanos} if the receiver was paused
      *     or busy
+     * @param disturbance null if it travelled as its link lets it
      */
     record Delivered(
-            long atNanos, long arrivedNanos, long id, NodeId from, NodeId to, Message message)
-            implements TraceEvent {
+            long atNanos,
+            long arrivedNanos,
+            long id,
+            NodeId from,
+            NodeId to,
+            Message message,
+            int number,
+            @Nullable Disturbance disturbance)
+            implements Input {
+        public Delivered(
+                long atNanos, long arrivedNanos, long id, NodeId from, NodeId to, Message message) {
+            this(atNanos, arrivedNanos, id, from, to, message, NO_INPUT, null);
+        }
+
+        @Override
+        public NodeId process() {
+            return to;
+        }
+
         @Override
         public String place() {
             return to.name();
@@ -101,10 +146,28 @@ public sealed interface TraceEvent {
     /**
      * A message was lost.
      *
-     * @param why the rule or the state of the receiver that caused it
+     * @param why the disturbance in words, for transcripts
      */
-    record Dropped(long atNanos, long id, NodeId from, NodeId to, Message message, String why)
+    record Dropped(
+            long atNanos,
+            long id,
+            NodeId from,
+            NodeId to,
+            Message message,
+            String why,
+            Disturbance disturbance)
             implements TraceEvent {
+        public Dropped(long atNanos, long id, NodeId from, NodeId to, Message message, String why) {
+            this(
+                    atNanos,
+                    id,
+                    from,
+                    to,
+                    message,
+                    why,
+                    new Disturbance(Disturbance.Effect.LOST, NO_FAULT));
+        }
+
         @Override
         public String place() {
             return from.name();
@@ -126,7 +189,17 @@ public sealed interface TraceEvent {
      *
      * @param dueNanos when it should have fired
      */
-    record TimerFired(long atNanos, long dueNanos, NodeId node, Timer timer) implements TraceEvent {
+    record TimerFired(long atNanos, long dueNanos, NodeId node, Timer timer, int number, int cause)
+            implements Input {
+        public TimerFired(long atNanos, long dueNanos, NodeId node, Timer timer) {
+            this(atNanos, dueNanos, node, timer, NO_INPUT, NO_INPUT);
+        }
+
+        @Override
+        public NodeId process() {
+            return node;
+        }
+
         @Override
         public String place() {
             return node.name();
@@ -146,7 +219,11 @@ public sealed interface TraceEvent {
     }
 
     /** Data reached the disk. */
-    record Saved(long atNanos, NodeId node, Durable durable) implements TraceEvent {
+    record Saved(long atNanos, NodeId node, Durable durable, int cause) implements TraceEvent {
+        public Saved(long atNanos, NodeId node, Durable durable) {
+            this(atNanos, node, durable, NO_INPUT);
+        }
+
         @Override
         public String place() {
             return node.name();
@@ -164,7 +241,11 @@ public sealed interface TraceEvent {
     }
 
     /** A node recorded a fact about itself. */
-    record Noted(long atNanos, NodeId node, Fact fact) implements Insight {
+    record Noted(long atNanos, NodeId node, Fact fact, int cause) implements Insight {
+        public Noted(long atNanos, NodeId node, Fact fact) {
+            this(atNanos, node, fact, NO_INPUT);
+        }
+
         @Override
         public @Nullable Shard home(Shards shards) {
             return shards.home(node);
@@ -187,8 +268,12 @@ public sealed interface TraceEvent {
     }
 
     /** A client began an operation. */
-    record Invoked(long atNanos, int operation, NodeId client, Command command)
+    record Invoked(long atNanos, int operation, NodeId client, Command command, int cause)
             implements TraceEvent {
+        public Invoked(long atNanos, int operation, NodeId client, Command command) {
+            this(atNanos, operation, client, command, NO_INPUT);
+        }
+
         @Override
         public String place() {
             return client.name();
@@ -212,8 +297,19 @@ public sealed interface TraceEvent {
             NodeId client,
             Command command,
             String outcome,
-            Value value)
+            Value value,
+            int cause)
             implements TraceEvent {
+        public Completed(
+                long atNanos,
+                int operation,
+                NodeId client,
+                Command command,
+                String outcome,
+                Value value) {
+            this(atNanos, operation, client, command, outcome, value, NO_INPUT);
+        }
+
         @Override
         public String place() {
             return client.name();
@@ -236,12 +332,19 @@ public sealed interface TraceEvent {
      *
      * @param found the versions of objects that a restarted node has on its disk; null if it notes
      *     them itself, and for other changes; not included in texts and hashes
+     * @param fault the number of the strike that did it
      */
     record ProcessChanged(
             long atNanos,
             NodeId node,
             Change change,
-            @Nullable List<Fact.Stored> found) implements Insight {
+            @Nullable List<Fact.Stored> found,
+            int fault) implements Insight {
+        public ProcessChanged(
+                long atNanos, NodeId node, Change change, @Nullable List<Fact.Stored> found) {
+            this(atNanos, node, change, found, NO_FAULT);
+        }
+
         public ProcessChanged(long atNanos, NodeId node, Change change) {
             this(atNanos, node, change, null);
         }
@@ -337,9 +440,10 @@ public sealed interface TraceEvent {
      * @param fault its index in the scenario; a greater number for a later strike of a recurring
      *     fault
      * @param what the fault with its resolved targets
-     * @param deed the event for stories; not included in texts and hashes
+     * @param description the event for stories; not included in texts and hashes
      */
-    record FaultChanged(long atNanos, int fault, boolean began, String what, Deed deed)
+    record FaultChanged(
+            long atNanos, int fault, boolean began, String what, FaultDescription description)
             implements Insight {
         @Override
         public @Nullable Shard home(Shards shards) {
@@ -347,7 +451,7 @@ public sealed interface TraceEvent {
         }
 
         public FaultChanged(long atNanos, int fault, boolean began, String what) {
-            this(atNanos, fault, began, what, Deed.of(began, what));
+            this(atNanos, fault, began, what, FaultDescription.of(began, what));
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.anachron.workload;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -47,4 +48,7 @@ public interface Hands {
 
     /** Notes something for checkers and reports. */
     void note(Fact fact);
+
+    /** Says for what the client waits, for stories: {@code a change of /config}. */
+    default void waits(Described what) {}
 }

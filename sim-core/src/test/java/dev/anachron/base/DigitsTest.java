@@ -52,4 +52,34 @@ class DigitsTest {
     void aPercentageIsNotRoundedToAllOrNothing(double percent, int decimals, String text) {
         assertThat(Digits.percent(percent, decimals)).isEqualTo(text);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 2, 0",
+        "1, 2, 1",
+        "1.5, 2, 1.5",
+        "1.005, 1, 1",
+        "-0.001, 2, 0",
+        "-2.25, 2, -2.25",
+        "0.1, 6, 0.1",
+        "123456.7, 0, 123457",
+        "99.9, 6, 99.9",
+        "0.05, 2, 0.05",
+        "1e9, 3, 1000000000"
+    })
+    void aNumberIsRoundedAndLosesItsTrailingZeros(double value, int digits, String text) {
+        assertThat(Digits.plain(value, digits)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.4224, 0.422", "4.254, 4.25", "42.53, 42.5", "425.3, 425", "-12.34, -12.3"})
+    void aBriefNumberHasThreeDigits(double value, String text) {
+        assertThat(Digits.brief(value)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.25, 1, 0.3", "2, 2, 2.00", "1234.5, 0, 1235"})
+    void aFixedNumberKeepsItsTrailingZeros(double number, int decimals, String text) {
+        assertThat(Digits.fixed(number, decimals)).isEqualTo(text);
+    }
 }

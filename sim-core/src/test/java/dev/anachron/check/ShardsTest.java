@@ -10,7 +10,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.why.Explanation;
+import dev.anachron.explain.Stories;
 import dev.anachron.history.History;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Request;
@@ -125,7 +125,7 @@ class ShardsTest {
                 """);
         Verdict verdict = checker("read-your-writes").judge(new Dossier(history, trace));
         assertThat(verdict.evidence()).extracting(Evidence::operation).containsExactly(1, 2);
-        assertThat(Explanation.of(verdict, new Dossier(history, trace)).stream()
+        assertThat(Stories.of("", verdict, new Dossier(history, trace)).stream()
                         .map(Evidence::text)
                         .collect(Collectors.joining("\n", "", "\n")))
                 .isEqualTo("""
@@ -169,7 +169,7 @@ class ShardsTest {
                 new Request(c1, 3, 1, read, ConsistencyLevel.EVENTUAL, atLeast)));
         Trace trace = new Trace(Events.of(events), "", TWO);
         Verdict verdict = checker("read-your-writes").judge(new Dossier(history, trace));
-        assertThat(Explanation.of(verdict, new Dossier(history, trace)).stream()
+        assertThat(Stories.of("", verdict, new Dossier(history, trace)).stream()
                         .map(Evidence::text)
                         .filter(text -> text.startsWith("The read demanded"))
                         .toList())
@@ -180,7 +180,7 @@ class ShardsTest {
     void theStoryOfABrokenInvariantToo() {
         Trace trace = divided("1 n1 leader 2; 2 n3 leader 1; 3 n4 leader 1");
         Verdict verdict = checker("election-safety").judge(new Dossier(history(""), trace));
-        assertThat(Explanation.of(verdict, new Dossier(history(""), trace)).stream()
+        assertThat(Stories.of("", verdict, new Dossier(history(""), trace)).stream()
                         .map(Evidence::text))
                 .containsExactly(
                         "n3 became leader in term 1.",

@@ -1,5 +1,6 @@
 package dev.anachron.check;
 
+import java.util.ArrayList;
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -58,7 +59,24 @@ public final class TraceText {
                 .filter(line -> !line.isEmpty())
                 .map(TraceText::event)
                 .toList();
-        return new Trace(events, "0".repeat(64));
+        return new Trace(withCauses(events), "0".repeat(64));
+    }
+
+    /** What a node notes in the instant in which it has heard a message is caused by that message. */
+    public static List<TraceEvent> withCauses(List<TraceEvent> events) {
+        List<TraceEvent> linked = new ArrayList<>();
+        Delivered last = null;
+        for (TraceEvent event : events) {
+            if (event instanceof Delivered one) {
+                last = new Delivered(one.atNanos(), one.arrivedNanos(), one.id(), one.from(), one.to(), one.message(), linked.size(), null);
+                linked.add(last);
+            } else if (event instanceof Noted noted && last != null && last.atNanos() == noted.atNanos() && last.to().equals(noted.node())) {
+                linked.add(new Noted(noted.atNanos(), noted.node(), noted.fact(), last.number()));
+            } else {
+                linked.add(event);
+            }
+        }
+        return linked;
     }
 
     private static TraceEvent event(String line) {

@@ -4,7 +4,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.lattice.Court;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.order.WriteOrder;
-import dev.anachron.check.why.Explanation;
+import dev.anachron.explain.Stories;
 import dev.anachron.history.History;
 import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Operation;
@@ -112,10 +112,10 @@ class TranscriptsTest {
         Map<String, String> names = new LinkedHashMap<>();
         for (Checker checker : checkers) {
             Verdict verdict = checker.judge(new Dossier(history, trace));
-            name(checker.name(), found(verdict, story), names);
+            name(checker.name(), found(checker.name(), verdict, story), names);
             Verdict closed = together.getOrDefault(checker.name(), verdict);
             if (!closed.equals(verdict)) {
-                name(checker.name() + " (with the others)", found(closed, story), names);
+                name(checker.name() + " (with the others)", found(checker.name(), closed, story), names);
             }
         }
         names.forEach((found, all) -> page.append("> " + all + ": " + found));
@@ -126,14 +126,14 @@ class TranscriptsTest {
         names.merge(found, name, (one, other) -> one + ", " + other);
     }
 
-    private static String found(Verdict verdict, Story story) {
+    private static String found(String checker, Verdict verdict, Story story) {
         StringBuilder found = new StringBuilder(verdict.status().text())
                 .append(verdict.tested() ? ". " : ", untested. ")
                 .append(verdict.reason())
                 .append('\n');
         verdict.evidence().forEach(evidence -> found.append(line("    ", evidence)));
         if (story.traced()) {
-            Explanation.of(verdict, new Dossier(story.history(), story.trace()))
+            Stories.of(checker, verdict, new Dossier(story.history(), story.trace()))
                     .forEach(step -> found.append(line("    | ", step)));
         }
         return found.toString();

@@ -9,7 +9,6 @@ import dev.anachron.check.measure.Outages;
 import dev.anachron.check.measure.Outages.Outage;
 import dev.anachron.engine.Run;
 import dev.anachron.figure.Axis;
-import dev.anachron.figure.Decimals;
 import dev.anachron.figure.Figure;
 import dev.anachron.figure.Role;
 import dev.anachron.figure.Scale;
@@ -100,6 +99,6 @@ public final class AvailabilityChart implements Chart {
             worst++;
         }
         return "at worst " + Digits.percent(least, 1) + " %, at "
-                + Decimals.text(OverTime.seconds(windows.fromNanos(worst)), 3) + " s";
+                + Digits.plain(OverTime.seconds(windows.fromNanos(worst)), 3) + " s";
     }
 }

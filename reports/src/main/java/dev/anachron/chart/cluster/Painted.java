@@ -14,6 +14,8 @@ import dev.anachron.figure.Series.Vertex;
 import dev.anachron.film.Still;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,8 +31,9 @@ final class Painted {
     private static final int CLIENTS_AT_MOST = 6;
     private static final int NOTES_AT_MOST = 6;
     private static final int WORDS_AT_MOST = 20;
-    /** The fields of a node's state that tell old from new. */
-    private static final List<String> ERAS = List.of("term", "epoch", "current epoch", "ballot");
+    /** The fields of a node's state that tell old from new, with their short names. */
+    private static final Map<String, String> ERAS =
+            Map.of("term", "term", "epoch", "epoch", "current epoch", "epoch", "ballot", "ballot");
 
     private final Judged judged;
     private final List<NodeId> nodes;
@@ -101,8 +104,8 @@ final class Painted {
         for (NodeId node : nodes) {
             String words = words(still, node);
             Cell cell = new Cell(at(middle, node), node.name(), words, still.leads(node));
-            boolean runs = !still.condition(node).equals("down")
-                    && !still.condition(node).equals("refuses to start");
+            Span<ProcessChanged> stop = judged.dossier().timeline().stop(node, still.atNanos());
+            boolean runs = stop == null || stop.began().change() == ProcessChanged.Change.PAUSED;
             (still.leads(node) ? leaders : runs ? others : down).add(cell);
         }
         clients.forEach(
@@ -137,9 +140,9 @@ final class Painted {
     static String words(Still still, NodeId node) {
         String condition = still.condition(node);
         String era = still.details(node).entrySet().stream()
-                .filter(one -> ERAS.contains(one.getKey()))
+                .filter(one -> ERAS.containsKey(one.getKey()))
                 .findFirst()
-                .map(one -> one.getKey().replace("current ", "") + " " + one.getValue())
+                .map(one -> ERAS.get(one.getKey()) + " " + one.getValue())
                 .orElse("");
         String both =
                 condition.isEmpty() || era.isEmpty() ? condition + era : condition + ", " + era;

@@ -1,12 +1,12 @@
 package dev.anachron.chart.elections;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.chart.Comparison;
 import dev.anachron.check.measure.ElectionTime;
 import dev.anachron.check.measure.ElectionTimes;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.figure.Axis;
-import dev.anachron.figure.Decimals;
 import dev.anachron.figure.Figure;
 import dev.anachron.figure.Role;
 import dev.anachron.figure.Scale;
@@ -76,7 +76,7 @@ public final class ElectionTimesComparison implements Comparison {
     @Override
     public String title() {
         return near
-                ? "Time without a leader: the first " + Decimals.text(NEAR_MILLIS, 0) + " ms"
+                ? "Time without a leader: the first " + Digits.plain(NEAR_MILLIS, 0) + " ms"
                 : "Time without a leader";
     }
 
@@ -222,7 +222,7 @@ public final class ElectionTimesComparison implements Comparison {
         return curves.stream()
                 .map(curve -> curve.name() + ": half of " + curve.millis().size()
                         + " elections within "
-                        + Decimals.brief(curve.millis().get((curve.millis().size() - 1) / 2))
+                        + Digits.brief(curve.millis().get((curve.millis().size() - 1) / 2))
                         + " ms")
                 .toList();
     }

@@ -1,10 +1,10 @@
 package dev.anachron.chart.elections;
 
+import dev.anachron.base.Digits;
 import dev.anachron.chart.Chart;
 import dev.anachron.chart.OverTime;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.figure.Axis;
-import dev.anachron.figure.Decimals;
 import dev.anachron.figure.Figure;
 import dev.anachron.figure.Role;
 import dev.anachron.figure.Scale;
@@ -116,7 +116,7 @@ public final class ElectionsChart implements Chart {
                 : count(votes.stood().size(), "candidacy", "candidacies") + ", "
                         + count(votes.won().size(), "election", "elections") + " won; the last "
                         + Roles.era(judged.run().trace()) + " was "
-                        + Decimals.text(highest(votes), 0);
+                        + Digits.plain(highest(votes), 0);
         return new Figure.Heading(
                 title() + " · " + judged.variant().name(),
                 words,

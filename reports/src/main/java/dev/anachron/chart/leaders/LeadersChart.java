@@ -7,16 +7,17 @@ import dev.anachron.base.SimTime;
 import dev.anachron.chart.Chart;
 import dev.anachron.chart.OverTime;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.diagram.LeaderSpan;
 import dev.anachron.engine.Run;
 import dev.anachron.figure.Axis;
 import dev.anachron.figure.Figure;
 import dev.anachron.figure.Role;
 import dev.anachron.figure.Series;
 import dev.anachron.report.Judged;
-import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -45,9 +46,9 @@ public final class LeadersChart implements Chart {
     }
 
     /** What all parts of the picture need. */
-    private record Facts(List<NodeId> nodes, List<Belief> beliefs, Shards shards, String era) {
-        long outvotedNanos(Belief belief) {
-            return belief.outvotedNanos(beliefs, shards);
+    private record Facts(List<NodeId> nodes, List<LeaderSpan> leaders, Shards shards, String era) {
+        long outvotedNanos(LeaderSpan leader) {
+            return leader.outvotedNanos(leaders, shards);
         }
 
         List<String> lanes() {
@@ -66,7 +67,11 @@ public final class LeadersChart implements Chart {
                 .toList();
         Facts facts = new Facts(
                 nodes,
-                Belief.of(run.trace(), run.simulatedNanos()),
+                LeaderSpan.of(judged.dossier().timeline(), run.simulatedNanos()).stream()
+                        .sorted(Comparator.comparingLong(
+                                        (LeaderSpan one) -> one.span().toNanos())
+                                .thenComparing(LeaderSpan::node))
+                        .toList(),
                 run.trace().shards(),
                 Roles.era(run.trace()));
         List<Series> series = new ArrayList<>();
@@ -77,13 +82,13 @@ public final class LeadersChart implements Chart {
                 "paused",
                 Role.INDETERMINATE,
                 Series.Height.THIN,
-                down(nodes, run, Change.PAUSED, Change.RESUMED));
+                stopped(nodes, judged, Change.PAUSED));
         add(
                 series,
                 "crashed",
                 Role.DOWN,
                 Series.Height.THIN,
-                down(nodes, run, Change.CRASHED, Change.RESTARTED));
+                stopped(nodes, judged, Change.CRASHED));
         return new Figure(
                 heading(judged, facts),
                 OverTime.axis(run),
@@ -106,53 +111,39 @@ public final class LeadersChart implements Chart {
 
     private static List<Series.Span> rightful(Facts facts) {
         List<Series.Span> spans = new ArrayList<>();
-        for (Belief belief : facts.beliefs()) {
-            long until = Math.min(belief.toNanos(), facts.outvotedNanos(belief));
-            String label = facts.era() + " " + belief.term();
-            spans.add(span(facts.nodes(), belief.node(), belief.fromNanos(), until, label));
+        for (LeaderSpan leader : facts.leaders()) {
+            long until = Math.min(leader.span().toNanos(), facts.outvotedNanos(leader));
+            String label = facts.era() + " " + leader.epoch();
+            spans.add(span(facts.nodes(), leader.node(), leader.span().fromNanos(), until, label));
         }
         return spans;
     }
 
     private static List<Series.Span> outvoted(Facts facts) {
         List<Series.Span> spans = new ArrayList<>();
-        for (Belief belief : facts.beliefs()) {
-            long since = facts.outvotedNanos(belief);
-            if (since < belief.toNanos()) {
-                spans.add(span(facts.nodes(), belief.node(), since, belief.toNanos(), ""));
+        for (LeaderSpan leader : facts.leaders()) {
+            long since = facts.outvotedNanos(leader);
+            if (since < leader.span().toNanos()) {
+                spans.add(
+                        span(facts.nodes(), leader.node(), since, leader.span().toNanos(), ""));
             }
         }
         return spans;
     }
 
-    /**
-     * The times between each change {@code from} and the next change {@code to} of the same
-     * process.
-     */
-    private static List<Series.Span> down(List<NodeId> nodes, Run run, Change from, Change to) {
-        List<Series.Span> spans = new ArrayList<>();
-        List<TraceEvent.ProcessChanged> changes =
-                run.trace().of(TraceEvent.ProcessChanged.class).toList();
-        for (NodeId node : nodes) {
-            long since = SimTime.NEVER;
-            for (TraceEvent.ProcessChanged event : changes) {
-                if (!event.node().equals(node)) {
-                    continue;
-                }
-                if (event.change() == from && since == SimTime.NEVER) {
-                    since = event.atNanos();
-                } else if (since != SimTime.NEVER
-                        && (event.change() == to
-                                || (from == Change.PAUSED && event.change() == Change.CRASHED))) {
-                    spans.add(span(nodes, node, since, event.atNanos(), ""));
-                    since = SimTime.NEVER;
-                }
-            }
-            if (since != SimTime.NEVER) {
-                spans.add(span(nodes, node, since, run.simulatedNanos(), ""));
-            }
-        }
-        return spans;
+    /** The times in which nodes were paused or down, lane by lane. */
+    private static List<Series.Span> stopped(List<NodeId> nodes, Judged judged, Change how) {
+        return judged.dossier().timeline().stops().stream()
+                .filter(stop -> stop.began().change() == how
+                        && nodes.contains(stop.began().node()))
+                .map(stop -> span(
+                        nodes,
+                        stop.began().node(),
+                        stop.fromNanos(),
+                        Math.min(stop.toNanos(), judged.run().simulatedNanos()),
+                        ""))
+                .sorted(Comparator.comparingInt(Series.Span::lane))
+                .toList();
     }
 
     private static Series.Span span(
@@ -167,20 +158,20 @@ public final class LeadersChart implements Chart {
                 title() + " · " + judged.variant().name(),
                 summary,
                 "A lane for each node with a bar while it believed itself leader: " + summary + ".",
-                facts.beliefs().isEmpty() ? summary : "");
+                facts.leaders().isEmpty() ? summary : "");
     }
 
     private static String summary(Facts facts) {
-        if (facts.beliefs().isEmpty()) {
+        if (facts.leaders().isEmpty()) {
             return "no node became leader";
         }
         String led = led(facts);
-        Belief longest = null;
+        LeaderSpan longest = null;
         long longestNanos = 0;
-        for (Belief belief : facts.beliefs()) {
-            long overlapNanos = belief.toNanos() - facts.outvotedNanos(belief);
+        for (LeaderSpan leader : facts.leaders()) {
+            long overlapNanos = leader.span().toNanos() - facts.outvotedNanos(leader);
             if (overlapNanos > longestNanos) {
-                longest = belief;
+                longest = leader;
                 longestNanos = overlapNanos;
             }
         }
@@ -206,9 +197,9 @@ public final class LeadersChart implements Chart {
     }
 
     private static String terms(Shard shard, Facts facts) {
-        long terms = facts.beliefs().stream()
-                .filter(belief -> facts.shards().of(belief.node()).equals(shard))
-                .mapToLong(Belief::term)
+        long terms = facts.leaders().stream()
+                .filter(leader -> facts.shards().of(leader.node()).equals(shard))
+                .mapToLong(LeaderSpan::epoch)
                 .distinct()
                 .count();
         return terms == 1 ? "one " + facts.era() : terms + " " + facts.era() + "s";

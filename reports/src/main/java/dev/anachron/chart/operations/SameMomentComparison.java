@@ -195,7 +195,7 @@ public final class SameMomentComparison implements Comparison {
     private static Span span(Operation operation, int lane, Breach breach) {
         boolean then = operation.invokedNanos() < breach.atNanos()
                 && operation.returnedNanos() >= breach.atNanos();
-        String words = operation.text().substring(operation.client().name().length() + 1);
+        String words = operation.textWithoutClient();
         return new Span(
                 lane,
                 OverTime.seconds(Math.max(breach.fromNanos(), operation.invokedNanos())),

@@ -14,8 +14,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The ends of the logs. If logs differ somewhere, the first different entries instead.
@@ -27,12 +25,6 @@ record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
     /** The colours of terms, as on the page. The colour of violations is not among them. */
     private static final List<Role> TERMS =
             List.of(Role.SECOND, Role.THIRD, Role.FOURTH, Role.FIFTH, Role.SIXTH, Role.SEVENTH);
-
-    /**
-     * The text of an entry. The transaction number of Zab and the command's number are optional.
-     */
-    private static final Pattern ENTRY =
-            Pattern.compile("(?:(\\d+:\\d+) )?(?:\\S+#\\d+ )?(?:write )?(.*)", Pattern.DOTALL);
 
     static LogBoard of(List<Still> stills, Shards shards) {
         Map<NodeId, Long> parting = new LinkedHashMap<>();
@@ -95,14 +87,13 @@ record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
     }
 
     private static Tile tile(int column, long slot, Entry entry, boolean committed) {
-        Matcher parts = ENTRY.matcher(entry.text());
-        boolean named = parts.matches() && parts.group(1) != null;
+        String id = entry.label().id();
         return new Tile(
                 column,
                 TERMS.get((int) (entry.term() % TERMS.size())),
                 "",
-                named ? parts.group(1) : slot + "@" + entry.term(),
-                parts.group(2),
+                id.isEmpty() ? slot + "@" + entry.term() : id,
+                entry.label().brief(),
                 committed);
     }
 }

@@ -2,6 +2,7 @@ package dev.anachron.chart.state;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.figure.Role;
+import dev.anachron.film.HeldVersions;
 import dev.anachron.film.Still;
 import dev.anachron.film.Still.Held;
 
@@ -30,8 +31,9 @@ record ObjectBoard() implements Board {
                         tiles.size(),
                         newest ? Role.UPDATE : Role.DOWN,
                         newest ? "the newest version" : "another version, or none",
-                        object + " = " + (held.versions().isEmpty() ? "–" : held.value()),
-                        held.versions(),
+                        object + " = "
+                                + (held.versions().versions().isEmpty() ? "–" : held.value()),
+                        held.versions().text(),
                         newest));
             }
         }
@@ -56,17 +58,11 @@ record ObjectBoard() implements Board {
      * The newest version. Of siblings, the newest one counts; if it is the same, the larger set is
      * newer.
      */
-    private static String newest(SortedMap<NodeId, Held> holders) {
+    private static HeldVersions newest(SortedMap<NodeId, Held> holders) {
         return holders.values().stream()
                 .map(Held::versions)
-                .max(Comparator.comparingLong(ObjectBoard::position)
-                        .thenComparing(versions -> versions.substring(versions.indexOf('@') + 1))
-                        .thenComparingInt(String::length))
-                .orElse("");
-    }
-
-    private static long position(String versions) {
-        String digits = versions.replaceFirst("^(\\d{1,18}).*", "$1");
-        return digits.matches("\\d+") ? Long.parseLong(digits) : -1;
+                .max(Comparator.comparing(HeldVersions::newest)
+                        .thenComparingInt(held -> held.versions().size()))
+                .orElseThrow();
     }
 }

@@ -1,10 +1,10 @@
 package dev.anachron.chart.tradeoff;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.chart.Comparison;
 import dev.anachron.chart.Unit;
 import dev.anachron.figure.Axis;
-import dev.anachron.figure.Decimals;
 import dev.anachron.figure.Figure;
 import dev.anachron.figure.Role;
 import dev.anachron.figure.Scale;
@@ -142,7 +142,7 @@ public final class LatencyStalenessComparison implements Comparison {
 
     private static String span(double millis) {
         Unit unit = Unit.suiting((long) (millis * SimTime.MILLI));
-        return Decimals.brief(unit.of((long) (millis * SimTime.MILLI))) + " " + unit.text();
+        return Digits.brief(unit.of((long) (millis * SimTime.MILLI))) + " " + unit.text();
     }
 
     private static Series tail(Place place) {

@@ -1,11 +1,11 @@
 package dev.anachron.chart.visibility;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.chart.Comparison;
 import dev.anachron.check.measure.FreshAfter;
 import dev.anachron.check.measure.FreshReads;
 import dev.anachron.figure.Axis;
-import dev.anachron.figure.Decimals;
 import dev.anachron.figure.Figure;
 import dev.anachron.figure.Role;
 import dev.anachron.figure.Scale;
@@ -182,7 +182,7 @@ public final class VisibilityComparison implements Comparison {
             if (curve.stale()) {
                 double p999 = curve.p999Millis();
                 parts.add(curve.name() + " "
-                        + (Double.isFinite(p999) ? Decimals.brief(p999) + " ms" : "never"));
+                        + (Double.isFinite(p999) ? Digits.brief(p999) + " ms" : "never"));
             }
         }
         String never = curves.stream()

@@ -176,9 +176,8 @@
       if (row === NONE) {
         return this.word(this.messages.type[message]);
       }
-      var call = this.word(this.operations.call[row]);
       if (this.parties[this.messages.from[message]].client) {
-        return call.replace(/^(\S+) .*?=(\S+).*$/, '$1 $2').replace(/^read .*$/, 'value?');
+        return this.word(this.operations.brief[row]);
       }
       var ends = this.operations.returned[row] === this.messages.ended[message];
       var result = this.operations.result[row];
@@ -221,18 +220,18 @@
     processSpans: function () {
       var film = this;
       var spans = film.parties.map(function () { return []; });
+      var stops = new Set(film.events.stops);
       for (var event = 0; event < film.events.at.length; event++) {
         if (film.events.kind[event] !== film.kind.process || film.events.party[event] === NONE) {
           continue;
         }
         var own = spans[film.events.party[event]];
-        var what = film.word(film.events.text[event]);
         var open = own.length > 0 && own[own.length - 1].to === Infinity ? own[own.length - 1] : null;
         if (open !== null) {
           open.to = film.events.at[event];
         }
-        if (what === 'crashed' || what === 'paused' || what.indexOf('refuses') === 0) {
-          own.push({ from: film.events.at[event], to: Infinity, what: what });
+        if (stops.has(event)) {
+          own.push({ from: film.events.at[event], to: Infinity, what: film.word(film.events.text[event]) });
         }
       }
       return spans;
@@ -383,7 +382,7 @@
   /** Films from their texts, in that order. */
   Anachron.films = function (texts) {
     return Promise.all(texts.map(function (text, number) {
-      return unpack(text).then(function (data) { return new Anachron.Film(data, number); });
+      return unpack(text).then(function (data) { return new Anachron.Film(Anachron.upgraded(data), number); });
     }));
   };
 

@@ -3,7 +3,9 @@
   'use strict';
 
   var NONE = -1;
-  var ERA = /^(term|epoch|current epoch|ballot|last token|newest token)$/;
+  /** The fields of a node's state that tell old from new, with their short names. */
+  var ERAS = new Map([['term', 'term'], ['epoch', 'epoch'], ['current epoch', 'epoch'], ['ballot', 'ballot'],
+    ['last token', 'last token'], ['newest token', 'newest token']]);
 
   function summed(differences) {
     var column = new Float64Array(differences.length);
@@ -36,11 +38,14 @@
     this.clocks = new Map();
     this.grips = data.grips;
     /** Where versions stand beside each other, none of them need be the newer one. */
-    this.inOrder = data.holdings.every(function (holding) {
-      return holding.version.every(function (version) {
-        return version === NONE || film.word(version).indexOf(' ') < 0;
-      });
-    });
+    this.inOrder = data.versions.count.every(function (count) { return count === 1; });
+    this.versions = new Map(data.versions.text.map(function (word, row) {
+      return [word, { text: film.word(word), position: data.versions.position[row], epoch: data.versions.epoch[row],
+        count: data.versions.count[row] }];
+    }));
+    this.labels = new Map(data.entries.text.map(function (word, row) {
+      return [word, { id: film.word(data.entries.id[row]), brief: film.word(data.entries.brief[row]) }];
+    }));
     data.states.forEach(function (steps) {
       this.fields[steps.party].push(
         { name: steps.name, at: summed(steps.at), value: steps.value });
@@ -137,9 +142,9 @@
 
     /** {@code term 3}: by what a node tells old from new. */
     era: function (party, nanos) {
-      var field = this.fields[party].find(function (one) { return ERA.test(one.name); });
+      var field = this.fields[party].find(function (one) { return ERAS.has(one.name); });
       var value = field === undefined ? '' : this.textOf(field, nanos);
-      return value === '' ? '' : field.name.replace('current ', '') + ' ' + value;
+      return value === '' ? '' : ERAS.get(field.name) + ' ' + value;
     },
 
     /** Up to where its log is committed, applied, in a snapshot; 0 when it is not. */
@@ -168,7 +173,7 @@
     held: function (steps, nanos) {
       var row = steps === undefined ? NONE : rowAt(steps, nanos);
       return row === NONE || steps.version[row] === NONE ? null
-        : { versions: this.film.word(steps.version[row]).split(' '),
+        : { versions: this.versions.get(steps.version[row]),
           value: this.film.word(steps.value[row]), at: steps.at[row] };
     },
 
@@ -206,11 +211,9 @@
     }
   };
 
-  /** By position, then by epoch: 7@2 is older than 8@1. */
+  /** Compares the newest of each, by position, then by epoch: 7@2 is older than 8@1. */
   Anachron.compareVersions = function (a, b) {
-    var one = a.split('@').map(Number);
-    var other = b.split('@').map(Number);
-    return one[0] - other[0] || one[1] - other[1];
+    return a.position - b.position || a.epoch - b.epoch;
   };
 
   /**

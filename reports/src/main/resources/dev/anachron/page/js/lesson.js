@@ -108,24 +108,12 @@
     for (var other = operations.id.length - 1; other >= 0 && found.length < 4; other--) {
       var near = operations.invoked[other] < operations.returned[row]
         && operations.key[other] === operations.key[row];
-      var value = operations.kind[other] === 1 ? argument(film.word(operations.call[other]))
-        : film.word(operations.result[other]);
-      if (near && value !== '' && found.indexOf(value) < 0 && isMany(value) === isMany(right)) {
+      var value = film.word(operations.kind[other] === 1 ? operations.argument[other] : operations.result[other]);
+      if (near && value !== '' && found.indexOf(value) < 0 && operations.many[other] === operations.many[row]) {
         found.push(value);
       }
     }
     return found.sort(function (a, b) { return a.length - b.length || (a < b ? -1 : 1); });
-  }
-
-  /** A set or a list. */
-  function isMany(value) {
-    return /^[[{]/.test(value);
-  }
-
-  /** What a write puts there: {@code write x=3} puts 3. */
-  function argument(call) {
-    var place = call.indexOf('=');
-    return place < 0 ? '' : call.slice(place + 1).split(' ')[0];
   }
 
   /** The author's notes on the moments between two questions. */

@@ -153,27 +153,16 @@
       context.fillStyle = colours.ink;
       context.textAlign = 'left';
       context.font = '700 13px system-ui, sans-serif';
-      context.fillText(mark(film.word(entry.entry), entry.term), left + 8, y + 12);
+      var label = inside.labels.get(entry.entry);
+      context.fillText(label.id || String(entry.term), left + 8, y + 12);
       if (state.applied) {
         context.beginPath();
         context.arc(left + width - 6, y + 11, 3.5, 0, 2 * Math.PI);
         context.fill();
       }
       context.font = '11px system-ui, sans-serif';
-      context.fillText(Anachron.fitted(context, brief(film.word(entry.entry)), width - 6),
+      context.fillText(Anachron.fitted(context, label.brief, width - 6),
         left + 7, y + 28);
-    }
-
-    /** Zab's number of a transaction, or what there is instead of one: the term. */
-    function mark(text, term) {
-      var zxid = /^\d+:\d+(?= )/.exec(text);
-      return zxid === null ? String(term) : zxid[0];
-    }
-
-    /** Without the numbers, and without the client's name: those stand in the title. */
-    function brief(text) {
-      return text.replace(/^\d+:\d+ /, '').replace(/^\S+#\d+ /, '').replace(/^write /, '')
-        .replace(/^add (.+)=(-?)/, function (unused, key, minus) { return key + ' ' + (minus || '+'); });
     }
 
     function drawSnapshot(context, colours, left, y) {

@@ -163,7 +163,7 @@
         var versions = new Set();
         holders.forEach(function (party) {
           var held = inside.held(inside.objects.get(name).held.get(party), stage.at);
-          versions.add(held === null ? '' : held.versions.join(' '));
+          versions.add(held === null ? '' : held.versions.text);
           latest = Math.max(latest, held === null ? -1 : held.at);
         });
         return { name: name, differs: versions.size > 1 ? 1 : 0, latest: latest };
@@ -176,36 +176,27 @@
       var all = holders.map(function (party) {
         return inside.held(object.held.get(party), stage.at);
       });
-      var newest = [];
-      all.forEach(function (held) {
-        (held === null ? [] : held.versions).forEach(function (version) {
-          if (newest.length === 0 || Anachron.compareVersions(version, newest[0]) > 0) {
-            newest = [version];
-          }
-        });
-      });
-      var most = all.reduce(function (longest, held) {
-        var has = held !== null && held.versions.indexOf(newest[0]) >= 0;
-        return has ? Math.max(longest, held.versions.length) : longest;
-      }, 0);
+      var newest = all.filter(Boolean).map(function (held) { return held.versions; }).sort(function (a, b) {
+        return Anachron.compareVersions(b, a) || b.count - a.count;
+      })[0];
       var same = new Set(all.map(function (held) {
-        return held === null ? '' : held.versions.join(' ');
+        return held === null ? '' : held.versions.text;
       })).size === 1;
       say(line.name, name);
       holders.forEach(function (party, place) {
         var held = all[place];
         var cell = line.cells[place];
-        var has = held !== null && held.versions.indexOf(newest[0]) >= 0;
-        var complete = has && held.versions.length === most;
+        var complete = held !== null && Anachron.compareVersions(held.versions, newest) === 0
+          && held.versions.count === newest.count;
         var known = object.held.has(party);
         say(cell.value, held === null ? (known ? '–' : '') : held.value);
-        say(cell.version, held === null ? '' : held.versions.join(' ')
+        say(cell.version, held === null ? '' : held.versions.text
           + (complete || (!inside.inOrder && same) ? '' : !inside.inOrder ? ' differs' : ' behind'));
         turn(cell.cell, 'behind', inside.inOrder ? (held !== null && !complete)
-          || (held === null && known && newest.length > 0) : !same);
+          || (held === null && known && newest !== undefined) : !same);
         turn(cell.cell, 'newest', inside.inOrder ? complete : same);
         var hint = inside.held(object.hinted.get(party), stage.at);
-        say(cell.hint, hint === null ? '' : 'for others: ' + hint.value + ' ' + hint.versions.join(' '));
+        say(cell.hint, hint === null ? '' : 'for others: ' + hint.value + ' ' + hint.versions.text);
       });
     }
 

@@ -44,7 +44,7 @@
   }
 
   /**
-   * The party that a step is about: of those with an event at that moment the one that its text names first, or else
+   * The party that a step is about: of those with an event at that moment the first of its parties, or else
    * the last one; -1 if there is none.
    *
    * @param {!Anachron.Film} film
@@ -55,7 +55,7 @@
     var place = Infinity;
     for (var event = film.eventAt(sentence.atNanos); event >= 0 && film.events.at[event] === sentence.atNanos; event--) {
       var party = film.events.party[event];
-      var named = party === -1 ? -1 : sentence.text.split(/[^\w-]+/).indexOf(film.name(party));
+      var named = party === -1 ? -1 : sentence.parties.indexOf(film.name(party));
       if (party !== -1 && (found === -1 || (named !== -1 && named < place))) {
         found = party;
         place = named === -1 ? Infinity : named;

@@ -1,11 +1,19 @@
 package dev.anachron.run.cause;
 
+import dev.anachron.history.Operation;
+import dev.anachron.explain.Causes;
+import java.util.stream.Collectors;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Explanation;
+import dev.anachron.base.SimTime;
+import java.util.stream.Stream;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.explain.Path;
+import java.util.function.Predicate;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.measure.Elections;
-import dev.anachron.check.why.Cause;
-import dev.anachron.check.why.Unanswered;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.engine.Simulation.Turn;
@@ -34,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  * @param breach the kind of the violation
  * @param limit the promise if it is about a number; otherwise null
  * @param asBad whether a number that breaks the promise is about as bad as in the original run
- * @param causes the main causes of which an outage must have one; empty if any will do
+ * @param alike whether a run that breaks the promise does so for the same reason
+ * @param proof the operations of the violation. A run that has them all has it, too, whatever its verdict shows first.
  * @param seed the seed of all runs
  * @param events the greatest number of events; a run with more gives no answer
  */
@@ -42,13 +51,16 @@ record Counterfactual(
         Breach breach,
         @Nullable Limit limit,
         DoublePredicate asBad,
-        Set<Cause> causes,
+        Predicate<Dossier> alike,
+        List<Operation> proof,
         long seed,
         long events) {
     /** The factor by which a changed run may have more events than the original one. */
     private static final int EVENTS_FACTOR = 20;
 
     private static final long EVENTS_AT_LEAST = 100_000;
+    private static final long QUIET_NANOS = 500 * SimTime.MILLI;
+
     /** Smaller differences than this part of a number may be chance. */
     private static final int FIFTH = 5;
 
@@ -64,8 +76,7 @@ record Counterfactual(
                 Breach.of(finding, run.history()),
                 limit,
                 number -> true,
-                Set.of(),
-                run.seed(),
+                dossier -> true, judged.proof(finding), run.seed(),
                 events);
     }
 
@@ -97,7 +108,7 @@ record Counterfactual(
     }
 
     private Counterfactual asBadAs(DoublePredicate other) {
-        return new Counterfactual(breach, limit, other, causes, seed, events);
+        return new Counterfactual(breach, limit, other, alike, proof, seed, events);
     }
 
     /** Whether a number is further from what the limit allows than another one that breaks it, too. */
@@ -127,25 +138,33 @@ record Counterfactual(
 
     /** The same question for another seed. */
     Counterfactual from(long other) {
-        return new Counterfactual(breach, limit, asBad, causes, other, events);
+        return new Counterfactual(breach, limit, asBad, alike, proof, other, events);
     }
 
-    /** The same question, for which an outage with another main cause does not count. */
+    /**
+     * The same question, for which a run does not count that only ends too soon. Clients have to wait as long as before or
+     * half a second, and for the same kind of reason.
+     */
     Counterfactual ofTheSameKind(Judged judged) {
-        return new Counterfactual(
-                breach,
-                limit,
-                asBad,
-                causes(new Dossier(judged.run().history(), judged.run().trace())),
-                seed,
-                events);
+        String subject = breach.promise();
+        if (!Waits.isAbout(subject) || !Waits.hasStory(subject, judged.dossier())) {
+            return this;
+        }
+        long waitedNanos = Math.min(QUIET_NANOS, Waits.longestNanos(subject, judged.dossier()));
+        Set<Object> kinds = kinds(subject, judged.dossier());
+        return new Counterfactual(breach, limit, asBad,
+                run -> Waits.longestNanos(subject, run) >= waitedNanos && (kinds.isEmpty() || !Collections.disjoint(kinds, kinds(subject, run))),
+                proof, seed, events);
     }
 
-    private Set<Cause> causes(Dossier run) {
-        return limit != null && Unanswered.isAbout(breach.promise())
-                ? Unanswered.causes(breach.promise(), run)
-                : Set.of();
+    /** What the outages of a run mostly consist of, without parties and times. */
+    private static Set<Object> kinds(String subject, Dossier run) {
+        return Explanation.of(subject, Verdict.invalid("", List.of()), run, Causes.UNKNOWN).stream()
+                .flatMap(claim -> claim instanceof Conclusion.Outage outage && !outage.seen().isEmpty() ? Stream.of(outage.seen().get(outage.seen().size() - 1)) : Stream.empty())
+                .<Object>map(path -> path instanceof Path.Messages messages ? messages.end() : path.getClass())
+                .collect(Collectors.toSet());
     }
+
 
     /** The state of the promise in another run. */
     enum Answer {
@@ -199,8 +218,8 @@ record Counterfactual(
         }
     }
 
-    /** The answers for a run that is already there. */
-    static List<Answer> of(List<Counterfactual> questions, Run run) {
+    
+    private static List<Answer> of(List<Counterfactual> questions, Run run) {
         Map<String, Verdict> verdicts = Judgement.verdicts(
                 questions.stream()
                         .filter(question -> question.limit == null)
@@ -219,12 +238,11 @@ record Counterfactual(
             if (Double.isNaN(number) || limit.kept().test(number)) {
                 return Answer.KEPT;
             }
-            boolean alike = asBad.test(number)
-                    && (causes.isEmpty() || !Collections.disjoint(causes, causes(dossier)));
-            return alike ? Answer.BROKEN : Answer.OTHERWISE;
+            return asBad.test(number) && alike.test(dossier) ? Answer.BROKEN : Answer.OTHERWISE;
         }
         Verdict verdict = Objects.requireNonNull(verdicts.get(breach.promise()));
-        if (breach.sameAs(verdict, run.history())) {
+        boolean same = verdict.status() == Verdict.Status.INVALID && !proof.isEmpty() && run.history().operations().containsAll(proof);
+        if ((same || breach.sameAs(verdict, run.history())) && alike.test(new Dossier(run.history(), run.trace()))) {
             return Answer.BROKEN;
         }
         return switch (verdict.status()) {

@@ -1,5 +1,6 @@
 package dev.anachron.run.cause;
 
+import dev.anachron.explain.Causes;
 import dev.anachron.base.NodeId;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.report.Judged;
@@ -52,9 +53,11 @@ record Disturbed(Setup setup, List<Integer> faults, List<NodeId> clocks) {
         return faults.size() + clocks.size();
     }
 
-    /** Whether these are all that the set-up plans, so that {@link #with} would change nothing. */
-    boolean isEverything(BitSet kept) {
-        return kept.cardinality() == size() && faults.size() == setup.faults().size();
+    /** These disturbances by their numbers in the scenario and their nodes. */
+    Causes.Way way(BitSet some) {
+        return new Causes.Way(
+                some.stream().filter(one -> one < faults.size()).mapToObj(faults::get).toList(),
+                some.stream().filter(one -> one >= faults.size()).mapToObj(one -> clocks.get(one - faults.size())).toList());
     }
 
     /** The set-up with these disturbances only. */

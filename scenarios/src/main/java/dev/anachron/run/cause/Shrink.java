@@ -1,8 +1,11 @@
 package dev.anachron.run.cause;
 
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Narrator;
+import java.util.stream.Stream;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.why.Explanation;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
 import dev.anachron.report.Judged;
@@ -75,8 +78,11 @@ public final class Shrink {
         for (String part : ABOUT) {
             frame = frame.without(part);
         }
+        if (variant.expectations().stream().noneMatch(one -> one.subject().equals(promise))) {
+            frame = frame.without("question"); // it asked about something else
+        }
         Setup setup = variant.setup();
-        String nodes = setup.cluster().nodes().stream()
+ String nodes = setup.cluster().nodes().stream()
                 .map(NodeId::name)
                 .collect(Collectors.joining(", ", "[", "]"));
         return new Candidate(
@@ -101,17 +107,11 @@ public final class Shrink {
         return Draft.of(yaml).withStory(story(judged, finding)).yaml();
     }
 
-    /** The story of a violation in a run with few events. */
+    /** The story of a violation in a run with few events. Without a conclusion that explains it, the verdict follows. */
     public static String story(Judged judged, Finding finding) {
-        List<Evidence> steps = judged.story(finding);
-        String story = steps.isEmpty()
-                ? finding.verdict().reason()
-                : steps.stream()
-                        .map(step -> step.text() + (step.text().endsWith(".") ? "" : "."))
-                        .collect(Collectors.joining(" "));
-        boolean open = Explanation.leavesOpen(
-                Explanation.claims(finding.verdict(), judged.dossier(), judged.causes(finding)));
-        String wrong = open ? " " + finding.verdict().reason() : "";
-        return story + wrong;
+        List<Claim> claims = judged.claims(finding).stream().filter(claim -> !(claim instanceof Conclusion.Cause)).toList();
+        boolean open = claims.stream().noneMatch(claim -> claim instanceof Conclusion && !(claim instanceof Conclusion.Unexplained));
+        return Stream.concat(new Narrator(judged.dossier()).sentences(claims).stream().map(Evidence::text), Stream.of(finding.verdict().reason()).filter(reason -> open))
+                .collect(Collectors.joining(" "));
     }
 }

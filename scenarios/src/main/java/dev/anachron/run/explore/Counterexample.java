@@ -2,6 +2,7 @@ package dev.anachron.run.explore;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.load.Draft;
+import dev.anachron.report.DescriptionParts;
 import dev.anachron.spi.Timer;
 
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ public final class Counterexample {
     }
 
     private static String timeout(NodeId node, Timer timer) {
-        String name = timer.text().split(" ", 2)[0];
+        String name = DescriptionParts.of(timer).get(0).text();
         return "{ on: " + node + ", timer: " + name + " }";
     }
 }

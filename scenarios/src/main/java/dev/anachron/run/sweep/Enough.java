@@ -23,7 +23,7 @@ public record Enough(double half) {
 
     private boolean narrow(Tally tally) {
         Stream<String> expected =
-                tally.cell().expectations().stream().map(one -> one.text().split(":", -1)[0]);
+                tally.cell().expectations().stream().map(one -> one.written().subject());
         return Stream.concat(expected, tally.violated().keySet().stream())
                 .distinct()
                 .allMatch(promise -> tally.violated(promise).half() <= half);

@@ -99,7 +99,7 @@ public final class Trials {
     private static List<Cell.Expected> expected(Variant variant) {
         return variant.expectations().stream()
                 .map(expectation -> new Cell.Expected(
-                        expectation.text(), expectation.sense() == Sense.SOMETIMES))
+                        expectation.written(), expectation.sense() == Sense.SOMETIMES))
                 .toList();
     }
 

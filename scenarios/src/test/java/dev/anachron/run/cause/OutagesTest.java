@@ -71,7 +71,7 @@ class OutagesTest {
         Finding finding = judged.limits().get(0);
         assertThat(Objects.requireNonNull(Blaming.of(judged, finding).blame()).enough())
                 .containsExactly(List.of(2));
-        Judged told = Needing.of(judged);
+        Judged told = StoryCauses.of(judged);
         assertThat(told.story(finding))
                 .anySatisfy(step -> assertThat(step.text()).isEqualTo("n1 and n2 crashed."));
     }

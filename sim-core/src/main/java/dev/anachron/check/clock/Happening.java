@@ -38,6 +38,6 @@ record Happening(
     }
 
     Evidence evidence() {
-        return new Evidence(-1, atNanos, node + ": " + event.text());
+        return new Evidence(-1, atNanos, node + ": " + event.text(), List.of(node));
     }
 }

@@ -16,7 +16,8 @@ public final class Letters {
     public static List<Evidence> of(Dossier run) {
         return run.answer(Happenings.QUESTION).all().stream()
                 .limit(EVENTS_AT_MOST)
-                .map(event -> new Evidence(-1, event.atNanos(), event.step()))
+                .map(event ->
+                        new Evidence(-1, event.atNanos(), event.step(), List.of(event.node())))
                 .toList();
     }
 }

@@ -12,7 +12,6 @@ import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,8 +23,6 @@ import java.util.TreeMap;
  */
 public final class SessionLifetime implements Checker {
     private static final String NOTHING = "Nothing to judge: no session ended by silence.";
-    /** The message in which a server names the sessions that it has heard. */
-    private static final String HEARD_OF = "HeardOf";
 
     @Override
     public String name() {
@@ -50,13 +47,8 @@ public final class SessionLifetime implements Checker {
         private final SortedMap<String, Long> heard = new TreeMap<>();
 
         void take(Delivered delivered) {
-            if (delivered.message().type().equals(HEARD_OF)) {
-                Arrays.stream(delivered.message().text().split(" "))
-                        .filter(word -> word.contains("/"))
-                        .forEach(session -> hear(delivered, session));
-            } else {
-                hear(delivered, delivered.from().name());
-            }
+            hear(delivered, delivered.from().name());
+            delivered.message().liveSessions().forEach(session -> hear(delivered, session));
         }
 
         private void hear(Delivered delivered, String who) {

@@ -1,6 +1,5 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.base.NodeId;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
@@ -57,10 +56,6 @@ abstract class Invariant implements Checker {
     /** The verdict on a broken property. The evidence ends with the fact that broke it. */
     static Verdict broken(String reason, Evidence... evidence) {
         return Verdict.invalid(reason, List.of(evidence));
-    }
-
-    static Evidence evidence(long atNanos, NodeId node, String text) {
-        return new Evidence(-1, atNanos, node + ": " + text);
     }
 
     static Evidence evidence(Noted noted) {

@@ -1,8 +1,8 @@
 package dev.anachron.check.invariant;
 
 import dev.anachron.base.Version;
-import dev.anachron.check.order.ByPosition;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.ByPosition;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;

@@ -4,8 +4,6 @@ import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Noted;
 
-import java.util.List;
-
 /** The words for roles that the checks know, as {@code Fact.Role} carries them. */
 public final class Roles {
     public static final String LEADER = "leader";
@@ -17,9 +15,6 @@ public final class Roles {
     /** The role of a node without data that watches the others and promotes one of them. */
     public static final String WATCHER = "watcher";
 
-    private static final List<String> STANDING =
-            List.of(CANDIDATE, "pre-candidate", "looking", PROPOSER);
-
     private Roles() {}
 
     /** Whether a node starts to lead with this fact. */
@@ -29,7 +24,7 @@ public final class Roles {
 
     /** Whether a node with this role asks others to let it lead. */
     public static boolean stands(Fact.Role role) {
-        return !role.leads() && STANDING.contains(role.role());
+        return role.stands();
     }
 
     /** {@code leader in term 3}, {@code primary in epoch 2}. */

@@ -30,7 +30,7 @@ sealed interface Aspect permits WholeValue, ItemWithin {
     /** The initial value. */
     Value initial();
 
-    /** {@code c1 read x → 3}. */
+    /** {@code read x → 3}. */
     String told(Operation operation);
 
     /** The change that leaves this value, as a participle: {@code written 2}. */

@@ -95,9 +95,10 @@ record ItemWithin(Value item) implements Aspect {
     @Override
     public String told(Operation operation) {
         return operation.isRead()
-                ? operation.client() + " " + operation.command().text()
-                        + (IN.equals(found(operation)) ? " with " : " without ") + item.text()
-                : operation.text();
+                ? operation.command().text()
+                        + (IN.equals(found(operation)) ? " with " : " without ")
+                        + item.text()
+                : operation.textWithoutClient();
     }
 
     @Override

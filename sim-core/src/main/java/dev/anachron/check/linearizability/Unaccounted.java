@@ -158,7 +158,8 @@ final class Unaccounted {
         String changed = demand.there()
                 ? aspect.leaving(demand.value())
                 : aspect.leavingAnythingBut(demand.value());
-        String sentence = aspect.told(seer) + " at " + SimTime.moment(seer.invokedNanos())
+        String sentence = seer.client() + " " + aspect.told(seer) + " at "
+                + SimTime.moment(seer.invokedNanos())
                 + ", but "
                 + (earlier == null ? "" : happened(earlier) + ", and ")
                 + (vain.isEmpty()
@@ -169,9 +170,9 @@ final class Unaccounted {
     }
 
     private String happened(Operation earlier) {
-        String told = aspect.told(earlier);
-        return earlier.client() + "'s" + told.substring(earlier.client().name().length())
-                + " had already returned at " + SimTime.moment(earlier.returnedNanos());
+
+        return earlier.client() + "'s " + aspect.told(earlier) + " had already returned at "
+                + SimTime.moment(earlier.returnedNanos());
     }
 
     private static String texts(Set<Operation> operations) {

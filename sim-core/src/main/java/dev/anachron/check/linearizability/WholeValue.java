@@ -84,7 +84,7 @@ record WholeValue() implements Aspect {
 
     @Override
     public String told(Operation operation) {
-        return operation.text();
+        return operation.textWithoutClient();
     }
 
     @Override

@@ -65,7 +65,8 @@ public final class FencedWrites {
                 operation == null ? -1 : operation.id(),
                 taken.atNanos(),
                 (operation == null ? "" : operation.client() + " ")
-                        + command(taken).text() + ", taken by " + taken.node());
+                        + command(taken).text() + ", taken by " + taken.node(),
+                List.of(taken.node()));
     }
 
     /**

@@ -1,19 +1,13 @@
 package dev.anachron.check.measure;
 
-import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.history.Operation;
-import dev.anachron.spi.Fact;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * The time from the last start or end of a fault until the cluster works again for good: it has a
@@ -45,7 +39,9 @@ public final class ConvergedAfter implements Measure {
         if (operations.isEmpty() || operations.get(operations.size() - 1).invokedNanos() < calm) {
             return Double.NaN;
         }
-        long well = led(run.trace(), calm);
+        long well = run.parts().stream()
+                .mapToLong(ConvergedAfter::ledSinceNanos)
+                .reduce(calm, Math::max);
         for (Operation operation : operations) {
             if (operation.invokedNanos() >= calm
                     && !operation.ok()
@@ -67,44 +63,15 @@ public final class ConvergedAfter implements Measure {
     }
 
     /**
-     * The time since when every shard has had a leader without interruption, at least {@code calm};
-     * never if one has none at the end.
+     * The time since when a shard has had a leader without interruption; never if it has none at
+     * the end, and 0 if it never had one.
      */
-    private static long led(Trace trace, long calm) {
-        return trace.byShard().stream()
-                .mapToLong(shard -> ledAlone(shard, calm))
-                .max()
-                .orElse(calm);
-    }
-
-    /** The events that matter. If no process crashed, the recorded roles are enough. */
-    private static Iterable<? extends TraceEvent> telling(Trace trace) {
-        boolean crashed = trace.of(ProcessChanged.class)
-                .anyMatch(changed -> changed.change() == ProcessChanged.Change.CRASHED);
-        return crashed ? trace.events().insights() : trace.events().noted(Fact.Role.class);
-    }
-
-    private static long ledAlone(Trace trace, long calm) {
-        SortedSet<NodeId> leaders = new TreeSet<>();
-        boolean everLed = false;
-        long since = calm;
-        for (TraceEvent event : telling(trace)) {
-            boolean before = !leaders.isEmpty();
-            if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
-                if (role.leads()) {
-                    leaders.add(noted.node());
-                    everLed = true;
-                } else {
-                    leaders.remove(noted.node());
-                }
-            } else if (event instanceof ProcessChanged changed
-                    && changed.change() == ProcessChanged.Change.CRASHED) {
-                leaders.remove(changed.node());
-            }
-            if (!before && !leaders.isEmpty()) {
-                since = Math.max(since, event.atNanos());
-            }
+    private static long ledSinceNanos(Dossier part) {
+        List<Span<Noted>> times = part.timeline().timesWithLeader();
+        if (times.isEmpty()) {
+            return 0;
         }
-        return everLed && leaders.isEmpty() ? SimTime.NEVER : since;
+        Span<Noted> last = times.get(times.size() - 1);
+        return last.ended() == null ? last.fromNanos() : SimTime.NEVER;
     }
 }

@@ -50,10 +50,10 @@ public final class ElectionTimes {
 
     private static List<Long> find(Dossier run) {
         List<Long> all = new ArrayList<>();
-        if (run.trace()
-                .of(ProcessChanged.class)
-                .noneMatch(changed -> changed.change() == Change.CRASHED)) {
-            return all;
+        if (run.parts().stream()
+                .flatMap(part -> part.timeline().leaderships().stream())
+                .noneMatch(leadership -> leadership.endedBy(Change.CRASHED))) {
+            return all; // without reading messages, for which a sweep repeats the run
         }
         List<ElectionTimes> byShard = new ArrayList<>();
         run.trace().deal(shard -> {

@@ -4,11 +4,6 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Silence;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent.Noted;
-
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** The number of elections of a leader. */
 public final class Elections implements Measure {
@@ -31,18 +26,13 @@ public final class Elections implements Measure {
     public double measure(Dossier run) {
         return Silence.of(run)
                 ? Double.NaN
-                : run.parts().stream()
-                        .mapToLong(part -> epochsLed(part.trace()))
-                        .sum();
+                : run.parts().stream().mapToLong(Elections::epochsLed).sum();
     }
 
-    private static long epochsLed(Trace shard) {
-        SortedSet<Long> led = new TreeSet<>();
-        for (Noted noted : shard.events().noted(Fact.Role.class)) {
-            if (noted.fact() instanceof Fact.Role role && role.leads()) {
-                led.add(role.epoch());
-            }
-        }
-        return led.size();
+    private static long epochsLed(Dossier part) {
+        return part.timeline().leaderships().stream()
+                .mapToLong(role -> ((Fact.Role) role.began().fact()).epoch())
+                .distinct()
+                .count();
     }
 }

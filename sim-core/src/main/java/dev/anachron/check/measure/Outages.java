@@ -4,15 +4,16 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.measure.Phases.Phase;
+import dev.anachron.check.measure.Phases.Trouble;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 
 /**
  * The times in which a client's operations failed, or would have failed if it had sent any. An
@@ -59,7 +60,7 @@ public final class Outages {
                     .add(operation);
         }
         boolean anyInVain = run.history().operations().stream().anyMatch(o -> !o.ok());
-        Phases phases = anyInVain ? new Phases(run.trace().events(), outages.runNanos) : null;
+        Phases phases = anyInVain ? new Phases(run.timeline(), outages.runNanos) : null;
         asked.forEach((client, operations) -> outages.byClient.put(
                 client,
                 phases == null || operations.stream().allMatch(Operation::ok)
@@ -72,7 +73,7 @@ public final class Outages {
         if (operations.stream().noneMatch(Operation::ok)) {
             return List.of(new Outage(0, runNanos));
         }
-        SortedSet<String> harmless = harmless(operations, phases);
+        Set<Trouble> harmless = harmless(operations, phases);
         long[] nextNanos =
                 new long[operations.size()]; // when the next operation began that was answered
         long nextOk = runNanos;
@@ -96,8 +97,8 @@ public final class Outages {
     }
 
     /** The faults and other conditions under which the store answered this client. */
-    private static SortedSet<String> harmless(List<Operation> operations, Phases phases) {
-        SortedSet<String> harmless = new TreeSet<>();
+    private static Set<Trouble> harmless(List<Operation> operations, Phases phases) {
+        Set<Trouble> harmless = new LinkedHashSet<>();
         int last = -1;
         for (Operation operation : operations) {
             int at = operation.ok() ? phases.at(operation.invokedNanos()) : last;
@@ -110,11 +111,7 @@ public final class Outages {
     }
 
     private Outage around(
-            Operation vain,
-            long lastNanos,
-            long nextNanos,
-            Phases phases,
-            SortedSet<String> harmless) {
+            Operation vain, long lastNanos, long nextNanos, Phases phases, Set<Trouble> harmless) {
         long from = vain.invokedNanos();
         long to = Ends.of(vain, runNanos);
         int at = phases.at(from);

@@ -1,85 +1,94 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.check.invariant.Roles;
-import dev.anachron.spi.Fact;
-import dev.anachron.trace.Events;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.TraceEvent.Insight;
-import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.function.LongConsumer;
 
 /** Divides a run into phases in which nothing changed that decides whether its store can answer. */
 final class Phases {
     private final List<Phase> all = new ArrayList<>();
-
-    private final SortedSet<String> troubles = new TreeSet<>();
-    private final SortedSet<NodeId> leading = new TreeSet<>();
-    private int reigns;
+    private final List<Change> changes = new ArrayList<>();
+    private final Set<Trouble> troubles = new LinkedHashSet<>();
+    private int elections;
     private long sinceNanos;
+
+    /** A condition that may keep the store from answering. */
+    sealed interface Trouble {
+        /** The strike of a fault with this number is active. */
+        record Fault(int number) implements Trouble {}
+
+        /** A node or client is down or paused. */
+        record Stopped(NodeId node) implements Trouble {}
+
+        /** The nodes have roles, and none leads. */
+        record NoLeader() implements Trouble {}
+    }
 
     /**
      * A phase without a change.
      *
-     * @param troubles active faults, nodes that are down or frozen, and the lack of a leader
-     * @param reigns the number of leaders elected so far
+     * @param elections the number of leaders elected so far
      */
-    record Phase(long fromNanos, long toNanos, SortedSet<String> troubles, int reigns) {
+    record Phase(long fromNanos, long toNanos, Set<Trouble> troubles, int elections) {
         /** This phase without some troubles that make no difference. */
-        Phase without(SortedSet<String> harmless) {
-            SortedSet<String> left = new TreeSet<>(troubles);
+        Phase without(Set<Trouble> harmless) {
+            Set<Trouble> left = new LinkedHashSet<>(troubles);
             left.removeAll(harmless);
-            return new Phase(fromNanos, toNanos, left, reigns);
+            return new Phase(fromNanos, toNanos, left, elections);
         }
 
         /** Whether an operation that failed in the other phase would have failed in this one. */
         boolean isNoBetterThan(Phase other) {
-            return reigns == other.reigns && troubles.containsAll(other.troubles);
+            return elections == other.elections && troubles.containsAll(other.troubles);
         }
     }
 
-    Phases(Events events, long endNanos) {
-        if (events.noted(Fact.Role.class).iterator().hasNext()) {
-            troubles.add("no leader");
+    private record Change(long atNanos, LongConsumer effect) {}
+
+    Phases(ClusterTimeline timeline, long endNanos) {
+        timeline.faults()
+                .forEach(fault -> during(fault, new Trouble.Fault(fault.began().fault()), true));
+        for (Span<ProcessChanged> stop : timeline.stops()) {
+            // A node that crashes while it is paused does not run in between.
+            during(
+                    stop.endedBy(ProcessChanged.Change.CRASHED)
+                            ? new Span<>(stop.began(), null)
+                            : stop,
+                    new Trouble.Stopped(stop.began().node()),
+                    true);
         }
-        for (Insight event : events.insights()) {
-            if (event instanceof FaultChanged changed) {
-                set("fault " + changed.fault(), changed.began(), event.atNanos());
-            } else if (event instanceof ProcessChanged changed) {
-                see(changed);
-            } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
-                see(noted, role);
-            }
+        if (!timeline.roles().isEmpty()) {
+            troubles.add(new Trouble.NoLeader());
         }
+        timeline.timesWithLeader().forEach(led -> during(led, new Trouble.NoLeader(), false));
+        timeline.leaderships()
+                .forEach(role -> changes.add(new Change(role.fromNanos(), this::elected)));
+        changes.sort(Comparator.comparingLong(Change::atNanos));
+        changes.forEach(change -> change.effect().accept(change.atNanos()));
         end(endNanos);
     }
 
-    private void see(ProcessChanged changed) {
-        boolean works = changed.change() == Change.RESTARTED || changed.change() == Change.RESUMED;
-        set(changed.node() + " stopped", !works, changed.atNanos());
-        if (changed.change() == Change.CRASHED && leading.remove(changed.node())) {
-            set("no leader", leading.isEmpty(), changed.atNanos());
+    private void during(Span<?> span, Trouble trouble, boolean present) {
+        changes.add(new Change(span.fromNanos(), atNanos -> set(trouble, present, atNanos)));
+        if (span.ended() != null) {
+            changes.add(new Change(span.toNanos(), atNanos -> set(trouble, !present, atNanos)));
         }
     }
 
-    private void see(Noted noted, Fact.Role role) {
-        if (Roles.leads(role)) {
-            end(noted.atNanos());
-            reigns++;
-            leading.add(noted.node());
-        } else if (!leading.remove(noted.node())) {
-            return; // whether it follows or stands for election makes no difference
-        }
-        set("no leader", leading.isEmpty(), noted.atNanos());
+    private void elected(long atNanos) {
+        end(atNanos);
+        elections++;
     }
 
-    private void set(String trouble, boolean began, long atNanos) {
+    private void set(Trouble trouble, boolean began, long atNanos) {
         if (troubles.contains(trouble) != began) {
             end(atNanos);
             if (began) {
@@ -92,7 +101,7 @@ final class Phases {
 
     private void end(long atNanos) {
         if (atNanos > sinceNanos) {
-            all.add(new Phase(sinceNanos, atNanos, new TreeSet<>(troubles), reigns));
+            all.add(new Phase(sinceNanos, atNanos, new LinkedHashSet<>(troubles), elections));
             sinceNanos = atNanos;
         }
     }

@@ -1,5 +1,7 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Measure;
@@ -45,6 +47,16 @@ public record StalenessTime(Percentile percentile) implements Measure {
         return stale.length == 0 && !Staleness.of(run).isEmpty()
                 ? 0
                 : percentile.ofSortedNanos(stale);
+    }
+
+    /** The stale read that has this staleness; none if no read was stale. */
+    public List<Evidence> example(Dossier run) {
+        double millis = measure(run);
+        return Staleness.of(run).stream()
+                .filter(one -> one.stale() && SimTime.toMillis(one.staleNanos()) == millis)
+                .limit(1)
+                .map(one -> new Evidence(one.read().id(), one.read().invokedNanos(), one.read().text()))
+                .toList();
     }
 
     private static long[] sorted(Dossier run) {

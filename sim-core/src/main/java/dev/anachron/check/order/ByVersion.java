@@ -1,6 +1,7 @@
 package dev.anachron.check.order;
 
 import dev.anachron.base.Version;
+import dev.anachron.trace.ByPosition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

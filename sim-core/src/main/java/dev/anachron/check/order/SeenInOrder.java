@@ -8,6 +8,7 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.trace.ByPosition;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

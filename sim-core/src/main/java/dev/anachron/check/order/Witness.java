@@ -295,7 +295,7 @@ public final class Witness {
         if (operation.command() instanceof Command.Write write) {
             return "written " + write.key() + "=" + write.value().text();
         }
-        String text = operation.text().substring(operation.client().name().length() + 1);
+        String text = operation.textWithoutClient();
         return operation.isRead() ? text : "done " + text;
     }
 

@@ -87,8 +87,9 @@ public abstract class ReadsOfRegisters implements Checker {
                         .toList());
     }
 
-    /** Whether this is {@link #NOT_JUDGED}. Only the reason is compared, since a record's equals starts slowly. */
+    /** Whether this is {@link #NOT_JUDGED}. */
+    @SuppressWarnings("ReferenceEquality") // only its words tell it from other untested verdicts
     public static boolean notJudged(Verdict verdict) {
-        return verdict.reason().equals(NOT_JUDGED.reason());
+        return verdict == NOT_JUDGED;
     }
 }

@@ -136,11 +136,9 @@ final class ReadsGoBack {
      * found nothing has no version.
      */
     private static String told(Operation operation) {
-        String what = operation.text();
-        if (!operation.isRead()) {
-            what = operation.client() + "'s"
-                    + what.substring(operation.client().name().length());
-        }
+        String what = operation.client()
+                + (operation.isRead() ? " " : "'s ")
+                + operation.textWithoutClient();
         List<String> source = new ArrayList<>();
         if (!operation.version().equals(Version.NONE)) {
             source.add("version " + operation.version());

@@ -12,7 +12,6 @@ import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Store;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -93,9 +92,8 @@ public final class CommitTimes {
                 order.leaderless() ? List.of(new Era(0, acknowledged(order))) : eras(part),
                 order,
                 order.leaderless()
-                                || part.trace()
-                                        .of(ProcessChanged.class)
-                                        .anyMatch(changed -> changed.change() == Change.RESTARTED)
+                                || part.timeline().stops().stream()
+                                        .anyMatch(stop -> stop.endedBy(Change.RESTARTED))
                         ? new Overwrites(part.history())
                         : null,
                 order.leaderless() ? new MissedElements(part) : null);

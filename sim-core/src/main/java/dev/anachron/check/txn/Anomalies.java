@@ -1,5 +1,7 @@
 package dev.anachron.check.txn;
 
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import dev.anachron.check.lattice.Level;
 import dev.anachron.check.lattice.LevelMap;
 
@@ -19,7 +21,7 @@ final class Anomalies {
         return found.containsKey(what);
     }
 
-    void add(Phenomenon what, String text, Integer... transactions) {
+    void add(Phenomenon what, Function<IntFunction<String>, String> text, Integer... transactions) {
         found.putIfAbsent(what, new Anomaly(what, List.of(transactions), text));
     }
 

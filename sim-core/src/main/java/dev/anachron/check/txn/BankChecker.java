@@ -122,15 +122,15 @@ public final class BankChecker implements Checker {
         }
         boolean wrong = name.equals(Balances.TOTAL) && verdict.status() == Status.INVALID;
         return wrong
-                ? explained(run.history(), verdict.reason(), reads.get(reads.size() - 1))
-                        .or(() -> explained(run.history(), verdict.reason(), reads.get(0)))
+                ? explained(run, verdict.reason(), reads.get(reads.size() - 1))
+                        .or(() -> explained(run, verdict.reason(), reads.get(0)))
                         .orElse(Verdict.invalid(verdict.reason(), reads))
                 : new Verdict(verdict.status(), verdict.reason(), reads, verdict.tested());
     }
 
     /** The transfers behind a read. The first total may be the wrong one, and not the later one. */
-    private static Optional<Verdict> explained(History history, String reason, Evidence read) {
-        return new MetTransfers(history, reason, read).explained();
+    private static Optional<Verdict> explained(Dossier run, String reason, Evidence read) {
+        return new MetTransfers(run, reason, read).explained();
     }
 
     private static List<Operation> reads(Dossier run) {

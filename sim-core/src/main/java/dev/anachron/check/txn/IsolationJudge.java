@@ -1,5 +1,6 @@
 package dev.anachron.check.txn;
 
+import java.util.function.IntUnaryOperator;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Level;
@@ -49,13 +50,13 @@ public final class IsolationJudge {
     /** The history with its order of writes, or with the one that the store claims; null if there is neither. */
     private @Nullable Ordering ordering;
 
-    private IsolationJudge(Transactions told, long budget) {
+    private IsolationJudge(Transactions told, long budget, IntUnaryOperator numbers) {
         this.told = told;
         this.mixed = new MixedObjects(told);
         this.on = mixed.asRegisters();
         this.budget = budget;
         this.writers = new Writers(on);
-        this.story = new Story(on, writers);
+        this.story = new Story(on, writers, numbers);
     }
 
     /**
@@ -64,7 +65,13 @@ public final class IsolationJudge {
      * @param levels the names of the levels; the usual ones if empty
      */
     public static Map<String, Verdict> judge(Transactions on, List<String> levels, long budget) {
-        Set<String> wanted = new TreeSet<>(levels);
+        TransactionNumbers numbers = new TransactionNumbers();
+        return judge(on, levels, budget, numbers::of);
+    }
+
+    /** Judges a history whose transactions get these numbers in verdicts. */
+    static Map<String, Verdict> judge(Transactions on, List<String> levels, long budget, IntUnaryOperator numbers) {
+ Set<String> wanted = new TreeSet<>(levels);
         LevelMap map = Isolation.USUAL;
         if (!levels.isEmpty()) {
             levels.forEach(name -> Isolation.MAP.implied(name).stream()
@@ -73,7 +80,7 @@ public final class IsolationJudge {
             levels.forEach(name -> wanted.addAll(easier(name)));
             map = Isolation.MAP.of(wanted);
         }
-        Map<String, Verdict> all = new IsolationJudge(on, budget).judge(map);
+        Map<String, Verdict> all = new IsolationJudge(on, budget, numbers).judge(map);
         Map<String, Verdict> asked = new LinkedHashMap<>();
         map.levels().stream()
                 .map(Level::name)
@@ -166,7 +173,7 @@ public final class IsolationJudge {
                 .anyMatch(i -> !on.writes(i)
                         && writers.doubtful().get(on.key(i))
                         && on.ok(writers.owner(i)));
-        new IsolationJudge(told.without(writers.doubtful()), budget)
+        new IsolationJudge(told.without(writers.doubtful()), budget, story::number)
                 .judge(map)
                 .forEach((level, verdict) -> verdicts.put(
                         level, read && verdict.status() != Status.INVALID ? doubt : verdict));

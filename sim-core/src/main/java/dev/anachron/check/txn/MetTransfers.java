@@ -1,5 +1,6 @@
 package dev.anachron.check.txn;
 
+import dev.anachron.check.Dossier;
 import dev.anachron.base.Action;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Which transactions met when all accounts together show a wrong total. */
 final class MetTransfers {
     private final History history;
-    private final String reason;
+    private final TransactionNumbers numbers;
+ private final String reason;
     private final Evidence wrong;
 
     /**
@@ -23,8 +25,9 @@ final class MetTransfers {
      * @param reason what is wrong with it
      * @param wrong the read that shows it
      */
-    MetTransfers(History history, String reason, Evidence wrong) {
-        this.history = history;
+    MetTransfers(Dossier run, String reason, Evidence wrong) {
+ this.history = run.history();
+ this.numbers = TransactionNumbers.of(run);
         this.reason = reason;
         this.wrong = wrong;
     }
@@ -72,14 +75,14 @@ final class MetTransfers {
     private Verdict lost(Operation earlier, Operation later, Action read) {
         Action byEarlier = written(earlier, read.key());
         Action byLater = written(later, read.key());
-        boolean inOrder = byEarlier.version() < byLater.version();
+        boolean inOrder = byEarlier.version() <= byLater.version();
         Operation first = inOrder ? earlier : later;
         Operation second = inOrder ? later : earlier;
         return Verdict.invalid(
-                reason + " T1 and T2 both read " + text(read) + ", and T2's write of "
-                        + text(inOrder ? byLater : byEarlier) + " replaced T1's of "
+                reason + " " + name(first.id()) + " and " + name(second.id()) + " both read " + text(read) + ", and " + name(second.id()) + "'s write of "
+                        + text(inOrder ? byLater : byEarlier) + " replaced " + name(first.id()) + "'s of "
                         + text(inOrder ? byEarlier : byLater) + ".",
-                List.of(evidence("T1", first), evidence("T2", second), wrong));
+                List.of(evidence(first), evidence(second), wrong));
     }
 
     /** The read saw what a transfer gave to one account, and not yet what it took from the other. */
@@ -98,10 +101,11 @@ final class MetTransfers {
                 }
             }
             if (there != null && missing != null) {
-                return Optional.of(Verdict.invalid(
-                        reason + " T2 read all accounts while T1 committed: it saw T1's write of "
+                String writer = name(operation.id());
+ return Optional.of(Verdict.invalid(
+ reason + " " + name(wrong.operation()) + " read all accounts while " + writer + " committed: it saw " + writer + "'s write of "
                                 + text(there) + " and missed that of " + text(missing) + ".",
-                        List.of(evidence("T1", operation), wrong)));
+                        List.of(evidence(operation), wrong)));
             }
         }
         return Optional.empty();
@@ -118,10 +122,14 @@ final class MetTransfers {
         return action.key() + "=" + action.value().text();
     }
 
-    private static Evidence evidence(String name, Operation operation) {
+    private String name(int operation) {
+        return "T" + numbers.of(operation);
+    }
+
+    private Evidence evidence(Operation operation) {
         return new Evidence(
                 operation.id(),
                 operation.invokedNanos(),
-                name + ", " + operation.client() + ": " + operation.value().text());
+                name(operation.id()) + ", " + operation.client() + ": " + operation.value().text());
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.check.txn;
 
+import java.util.function.IntFunction;
 import dev.anachron.check.LongTable;
 import dev.anachron.check.txn.Transactions.Kind;
 
@@ -89,16 +90,12 @@ final class Reads {
         } else if (other != transaction) {
             anomalies.add(
                     Phenomenon.LOST_UPDATE,
-                    "T1 and T2 both read " + answer(read) + " and then wrote "
+                    name -> name.apply(1) + " and " + name.apply(2) + " both read " + on.found(read) + " and then wrote "
                             + on.keys().text(on.key(write))
                             + ": the one that came second had not seen the other one's write.",
                     other,
                     transaction);
         }
-    }
-
-    private String answer(int read) {
-        return on.text(read).substring((on.byCondition(read) ? "look for " : "read ").length());
     }
 
     private void register(int i, int read, int transaction) {
@@ -162,10 +159,11 @@ final class Reads {
         for (int i = 0; place != other && i < on.length(read); i++) {
             if (on.element(place + i) != on.element(other + i)) {
                 findUnwritten(read, i);
-                if (!showsAborted(read, i)) {
+                int at = i;
+ if (!showsAborted(read, i)) {
                     anomalies.add(
                             Phenomenon.INCOMPATIBLE_ORDER,
-                            disagreement(longest, read, i),
+                            name -> disagreement(longest, read, at, name),
                             writers.owner(longest),
                             writers.owner(read));
                 }
@@ -194,21 +192,21 @@ final class Reads {
         }
         anomalies.add(
                 Phenomenon.ABORTED_READ,
-                "T2 read " + on.values().text(element) + " in "
+                name -> name.apply(2) + " read " + on.values().text(element) + " in "
                         + on.keys().text(on.key(read))
-                        + ", which T1 had appended, but T1 aborted.",
+                        + ", which " + name.apply(1) + " had appended, but " + name.apply(1) + " aborted.",
                 writers.owner(writer),
                 writers.owner(read));
         return true;
     }
 
-    private String disagreement(int longest, int read, int at) {
+    private String disagreement(int longest, int read, int at, IntFunction<String> name) {
         return Math.max(on.length(longest), on.length(read)) > Transactions.SHOWN
                 ? "After " + at + " equal elements of " + on.keys().text(on.key(read))
-                        + ", T1 read "
-                        + on.values().text(on.element(on.value(longest) + at)) + " and T2 read "
+                        + ", " + name.apply(1) + " read "
+                        + on.values().text(on.element(on.value(longest) + at)) + " and " + name.apply(2) + " read "
                         + on.values().text(on.element(on.value(read) + at)) + "."
-                : "T1 read " + answer(longest) + " and T2 read " + answer(read)
+                : name.apply(1) + " read " + on.found(longest) + " and " + name.apply(2) + " read " + on.found(read)
                         + ", and neither is the beginning of the other.";
     }
 
@@ -216,30 +214,30 @@ final class Reads {
         if (on.notFound(earlier)) {
             anomalies.add(
                     Phenomenon.PHANTOM,
-                    "T1 did not find " + on.keys().text(on.key(read))
-                            + " by a condition, and later read " + answer(read)
+                    name -> name.apply(1) + " did not find " + on.keys().text(on.key(read))
+                            + " by a condition, and later read " + on.found(read)
                             + ", without a write of its own in between.",
                     transaction);
             return;
         }
         anomalies.add(
                 Phenomenon.INTERNAL,
-                on.writes(earlier)
-                        ? "T1 read " + answer(read) + " after its own " + on.text(earlier) + "."
-                        : "T1 read " + answer(earlier) + " and later " + answer(read)
+                name -> on.writes(earlier)
+                        ? name.apply(1) + " read " + on.found(read) + " after its own " + on.text(earlier) + "."
+                        : name.apply(1) + " read " + on.found(earlier) + " and later " + on.found(read)
                                 + ", without a write of its own in between.",
                 transaction);
     }
 
     private void from(int read, int writer, int transaction) {
-        String name = on.keys().text(on.key(read));
+        String key = on.keys().text(on.key(read));
         if (writer == LongTable.NONE) {
             anomalies.add(
                     Phenomenon.UNWRITTEN,
-                    "T1 read " + answer(read) + ", but no transaction wrote that."
+                    name -> name.apply(1) + " read " + on.found(read) + ", but no transaction wrote that."
                             + (on.ofRun()
                                     ? ""
-                                    : " (If " + name + " held it before this history began, name"
+                                    : " (If " + key + " held it before this history began, name"
                                             + " it with --initial.)"),
                     transaction);
             return;
@@ -249,7 +247,7 @@ final class Reads {
             if (writer > read) {
                 anomalies.add(
                         Phenomenon.FUTURE_READ,
-                        "T1 read " + answer(read) + " before its own " + on.text(writer) + ".",
+                        name -> name.apply(1) + " read " + on.found(read) + " before its own " + on.text(writer) + ".",
                         transaction);
             }
             return;
@@ -257,7 +255,7 @@ final class Reads {
         if (on.failed(other)) {
             anomalies.add(
                     Phenomenon.ABORTED_READ,
-                    "T2 read " + answer(read) + ", which T1 had written, but T1 aborted.",
+                    name -> name.apply(2) + " read " + on.found(read) + ", which " + name.apply(1) + " had written, but " + name.apply(1) + " aborted.",
                     other,
                     transaction);
             return;
@@ -265,8 +263,8 @@ final class Reads {
         if (writers.overwritten(writer) && !showsLater(read, writer)) {
             anomalies.add(
                     Phenomenon.INTERMEDIATE_READ,
-                    "T2 read " + answer(read) + ", but T1 changed " + name
-                            + " again after that: T2 saw T1's work half done.",
+                    name -> name.apply(2) + " read " + on.found(read) + ", but " + name.apply(1) + " changed " + key
+                            + " again after that: " + name.apply(2) + " saw " + name.apply(1) + "'s work half done.",
                     other,
                     transaction);
         }

@@ -52,8 +52,9 @@ final class StaleReaders {
             Writers writers = new Writers(left);
             Versions versions = Versions.of(left, writers, none);
             Reads reads = new Reads(left, writers, versions, none);
-            OrderSearch search = new OrderSearch(
-                    left, writers, reads, versions, new Story(left, writers), map, budget);
+            // No reader sees the words of this verdict, so its transactions need no numbers.
+ OrderSearch search = new OrderSearch(
+                    left, writers, reads, versions, new Story(left, writers, transaction -> 0), map, budget);
             verdict = search.find(STRICT);
             if (verdict == null) {
                 int[] chain = search.arranged().chain();

@@ -1,5 +1,7 @@
 package dev.anachron.check.txn;
 
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.txn.Cycle.Step;
@@ -15,7 +17,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,10 @@ final class Story {
     /** By key, the read of its longest list; null until a story needs it. */
     private int @Nullable [] longest;
 
-    Story(Transactions on, Writers writers) {
+    private final IntUnaryOperator numbers;
+
+    Story(Transactions on, Writers writers, IntUnaryOperator numbers) {
+ this.numbers = numbers;
         this.on = on;
         this.writers = writers;
     }
@@ -45,7 +49,19 @@ final class Story {
     Verdict of(Anomaly anomaly) {
         Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
         anomaly.transactions().forEach(one -> proof.put(one, everything(one)));
-        return Verdict.invalid(anomaly.what().text() + ": " + anomaly.text(), evidence(proof));
+        List<Evidence> evidence = evidence(proof);
+        return Verdict.invalid(anomaly.what().text() + ": " + anomaly.text().apply(inOrder(anomaly.transactions())), evidence);
+    }
+
+    /** The number with which a transaction is named. */
+    int number(int transaction) {
+        return numbers.applyAsInt(transaction);
+    }
+
+    /** The name of the first, second … of these transactions. */
+    private IntFunction<String> inOrder(List<Integer> transactions) {
+        transactions.forEach(numbers::applyAsInt);
+        return place -> "T" + numbers.applyAsInt(transactions.get(place - 1));
     }
 
     /** Some transactions that no order of their writes fits, if there is no simpler reason. */
@@ -106,14 +122,15 @@ final class Story {
         Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
         for (int transaction : List.of(one, other, reader)) {
             keys(proof, transaction).addAll(List.of(on.key(readOfOne), on.key(readOfOther)));
-        }
+ }
+ IntFunction<String> name = inOrder(List.of(one, other, reader));
         return Verdict.invalid(
-                "read skew (G-single): T3 " + on.text(readOfOne) + " from T1 and "
-                        + on.text(readOfOther).replaceFirst("^read ", "")
-                        + " from T2, and each of them wrote both "
+                "read skew (G-single): " + name.apply(3) + " " + on.text(readOfOne) + " from " + name.apply(1) + " and "
+                        + (on.byCondition(readOfOther) ? on.text(readOfOther) : on.found(readOfOther))
+                        + " from " + name.apply(2) + ", and each of them wrote both "
                         + on.keys().text(on.key(readOfOne)) + " and "
                         + on.keys().text(on.key(readOfOther))
-                        + ". Whichever came second, T3 saw one of its writes and missed the other.",
+                        + ". Whichever came second, " + name.apply(3) + " saw one of its writes and missed the other.",
                 evidence(proof));
     }
 
@@ -169,8 +186,8 @@ final class Story {
         return steps;
     }
 
-    private static void name(int transaction, Map<Integer, String> names) {
-        names.putIfAbsent(transaction, "T" + (names.size() + 1));
+    private void name(int transaction, Map<Integer, String> names) {
+        names.putIfAbsent(transaction, "T" + numbers.applyAsInt(transaction));
     }
 
     /** Who read the longest list of a key, if that shows two appends in their order, or only the first. */
@@ -231,7 +248,7 @@ final class Story {
         }
         List<Evidence> evidence = new ArrayList<>();
         proof.forEach((transaction, keys) ->
-                evidence.add(evidence(evidence.size() + 1, transaction, keys)));
+                evidence.add(evidence(numbers.applyAsInt(transaction), transaction, keys)));
         return evidence;
     }
 
@@ -268,14 +285,13 @@ final class Story {
         if (cycle.size() == 2 && first.why() == Edge.WR && last.why().missed()) {
             return half(first, last, names);
         }
-        String all = shown(cycle).stream()
-                .map(step -> clause(step, names))
-                .collect(Collectors.joining(", "));
-        int end = all.lastIndexOf(", ");
+        List<String> clauses =
+                shown(cycle).stream().map(step -> clause(step, names)).toList();
+        int end = clauses.size() - 1;
         int left = cycle.size() - shown(cycle).size();
-        return all.substring(0, end)
+        return String.join(", ", clauses.subList(0, end))
                 + (left == 0 ? "" : ", so on through " + left + " more")
-                + ", and " + all.substring(end + 2);
+                + ", and " + clauses.get(end);
     }
 
     /** One transaction saw only a part of the writes of the other. */

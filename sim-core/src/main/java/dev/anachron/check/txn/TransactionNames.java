@@ -18,9 +18,14 @@ public final class TransactionNames {
         Map<String, Operation> byName = new LinkedHashMap<>();
         for (Operation operation : history.operations()) {
             int serial = counts.merge(operation.client(), 1, Integer::sum);
-            byName.put(operation.client().name() + "#" + serial, operation);
+            byName.put(of(operation.client(), serial), operation);
         }
         return byName;
+    }
+
+    /** The name of a client's operation with this serial number. */
+    public static String of(NodeId client, long serial) {
+        return client.name() + "#" + serial;
     }
 
     /** The transaction that wrote a value; the action may also name one of its attempts. */

@@ -314,22 +314,29 @@ public final class Transactions {
             return told.text(operation);
         }
         String name = keys.text(key[operation]);
-        String read = (byCondition(operation) ? "look for " : "read ") + name;
+
         return switch (kind(operation)) {
-            case READ -> read + answer(operation, "");
-            case READ_LIST -> read + answer(operation, "[");
-            case READ_BY_CONDITION ->
-                read + (notFound(operation) ? " → nil" : answer(operation, ""));
+            case READ, READ_LIST, READ_BY_CONDITION ->
+                (byCondition(operation) ? "look for " : "read ") + found(operation);
             case WRITE -> "write " + name + "=" + values.text(value[operation]);
             case APPEND -> "append " + values.text(value[operation]) + " to " + name;
         };
     }
 
-    private String answer(int operation, String list) {
-        if (value[operation] == UNKNOWN) {
-            return "";
+    /** The object of a read with its answer: {@code x → 1}. */
+    String found(int read) {
+        if (told != null) {
+            return told.found(read);
         }
-        return " → " + (list.isEmpty() ? values.text(value[operation]) : list(operation));
+        String name = keys.text(key[read]);
+        if (kind(read) == Kind.READ_BY_CONDITION && notFound(read)) {
+            return name + " → nil";
+        }
+        if (value[read] == UNKNOWN) {
+            return name;
+        }
+        return name + " → "
+                + (kind(read) == Kind.READ_LIST ? list(read) : values.text(value[read]));
     }
 
     /** A list that was read; of a long one, its end. */

@@ -122,11 +122,11 @@ final class Versions {
                     && on.values().number(on.value(lost)) < on.values().number(on.value(last))) {
                 anomalies.add(
                         Phenomenon.LOST_UPDATE,
-                        "T1 appended " + on.values().text(on.value(lost)) + " to "
+                        name -> name.apply(1) + " appended " + on.values().text(on.value(lost)) + " to "
                                 + on.keys().text(key)
-                                + " and committed. By the store's versions T2 appended "
+                                + " and committed. By the store's versions " + name.apply(2) + " appended "
                                 + on.values().text(on.value(last))
-                                + " later, but T3 read the list with T2's item and without T1's.",
+                                + " later, but " + name.apply(3) + " read the list with " + name.apply(2) + "'s item and without " + name.apply(1) + "'s.",
                         writers.owner(lost),
                         writers.owner(last),
                         writers.owner(longest[key]));
@@ -189,27 +189,29 @@ final class Versions {
                 aborted = writer;
                 anomalies.add(
                         Phenomenon.ABORTED_READ,
-                        "T2 read " + on.values().text(value) + " in "
-                                + on.keys().text(key) + ", which T1 had appended, but T1 aborted.",
+                        name -> name.apply(2) + " read " + on.values().text(value) + " in "
+                                + on.keys().text(key) + ", which " + name.apply(1) + " had appended, but " + name.apply(1) + " aborted.",
                         writers.owner(writer),
                         reader);
             } else if (known[writer]) {
                 anomalies.add(
                         Phenomenon.DUPLICATE_ELEMENTS,
-                        "T1 read " + on.values().text(value) + " twice in "
+                        name -> name.apply(1) + " read " + on.values().text(value) + " twice in "
                                 + on.keys().text(key) + "; it was appended once.",
                         reader);
             } else {
                 known[writer] = true;
                 writers.commit(writers.owner(writer));
                 count++;
-                if (last > writer && writers.owner(last) == writers.owner(writer)) {
+                int before = last;
+ int dirty = aborted;
+ if (last > writer && writers.owner(last) == writers.owner(writer)) {
                     anomalies.add(
                             Phenomenon.INCOMPATIBLE_ORDER,
-                            "T2 read " + on.values().text(on.value(last)) + " before "
+                            name -> name.apply(2) + " read " + on.values().text(on.value(before)) + " before "
                                     + on.values().text(value) + " in "
                                     + on.keys().text(key)
-                                    + ", but T1 appended them in the other order.",
+                                    + ", but " + name.apply(1) + " appended them in the other order.",
                             writers.owner(writer),
                             reader);
                 }
@@ -217,10 +219,10 @@ final class Versions {
                 if (aborted != NONE) {
                     anomalies.add(
                             Phenomenon.DIRTY_UPDATE,
-                            "T2 appended " + on.values().text(value) + " to "
+                            name -> name.apply(2) + " appended " + on.values().text(value) + " to "
                                     + on.keys().text(key)
-                                    + " after " + on.values().text(on.value(aborted))
-                                    + ", which T1 had appended, but T1 aborted.",
+                                    + " after " + on.values().text(on.value(dirty))
+                                    + ", which " + name.apply(1) + " had appended, but " + name.apply(1) + " aborted.",
                             writers.owner(aborted),
                             writers.owner(writer),
                             reader);
@@ -234,7 +236,7 @@ final class Versions {
     static void unwritten(Transactions on, int read, int element, int reader, Anomalies anomalies) {
         anomalies.add(
                 Phenomenon.UNWRITTEN,
-                "T1 read " + on.values().text(element) + " in " + on.keys().text(on.key(read))
+                name -> name.apply(1) + " read " + on.values().text(element) + " in " + on.keys().text(on.key(read))
                         + ", which no transaction appended.",
                 reader);
     }

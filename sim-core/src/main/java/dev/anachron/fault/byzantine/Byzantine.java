@@ -9,6 +9,7 @@ import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 import java.util.function.Function;
@@ -108,6 +109,11 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
             throw new IllegalArgumentException(
                     "'" + first + "' has no node to collude with; expected two nodes or more");
         }
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.BYZANTINE;
     }
 
     @Override

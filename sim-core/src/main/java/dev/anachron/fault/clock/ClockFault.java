@@ -11,6 +11,7 @@ import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -155,6 +156,11 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
 
     private static long ppb(double share) {
         return (long) StrictMath.rint(share * PARTS);
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.CLOCK;
     }
 
     @Override

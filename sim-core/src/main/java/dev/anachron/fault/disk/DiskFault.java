@@ -12,6 +12,7 @@ import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -131,6 +132,11 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
     @Override
     public boolean lasts() {
         return !(trouble instanceof Rollback || trouble instanceof Rot);
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.DISK;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -22,6 +23,11 @@ public record PowerCut(List<String> targets) implements Fault {
             List.of(),
             true,
             arguments -> new PowerCut(arguments.groups().get(0)));
+
+    @Override
+    public FaultType type() {
+        return FaultType.POWER_CUT;
+    }
 
     @Override
     public List<FailureMode> failureModes() {

@@ -6,6 +6,7 @@ import dev.anachron.network.LinkRule;
 import dev.anachron.network.Throttle;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -26,6 +27,11 @@ public record Bandwidth(long bytesPerSecond, long queueBytes) implements Trouble
     @Override
     public String text() {
         return "bandwidth of " + Throttle.text(bytesPerSecond);
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.BANDWIDTH;
     }
 
     @Override

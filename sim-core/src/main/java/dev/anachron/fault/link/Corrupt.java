@@ -10,6 +10,7 @@ import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Setting;
+import dev.anachron.trace.FaultType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,11 @@ public record Corrupt(double share, boolean undetected) implements Trouble {
     @Override
     public Fault.Strike told(Fault.Strike strike, String messages) {
         return undetected ? strike.lying() : strike;
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.CORRUPTION;
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.anachron.network.Fate;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -25,6 +26,11 @@ public record Delay(Latency by) implements Trouble {
     @Override
     public String text() {
         return "delay of " + by.text();
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.DELAY;
     }
 
     @Override

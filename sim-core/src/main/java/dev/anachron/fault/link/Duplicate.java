@@ -8,6 +8,7 @@ import dev.anachron.network.Fate;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -29,6 +30,11 @@ public record Duplicate(double share, Latency by) implements Trouble {
     @Override
     public String text() {
         return "duplication of " + Shares.percent(share);
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.DUPLICATION;
     }
 
     @Override

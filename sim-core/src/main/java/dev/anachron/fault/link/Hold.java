@@ -9,6 +9,7 @@ import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.FaultType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,11 @@ public record Hold(String name, long atMost) implements Trouble {
         return strike.told(
                 held + messages + (atMost == 1 ? " was" : " were") + " held back from here on.",
                 "The messages " + messages + " that had been held back went on, all at once.");
+    }
+
+    @Override
+    public FaultType type() {
+        return name.equals(JAM.name()) ? FaultType.JAM : FaultType.HOLD;
     }
 
     @Override

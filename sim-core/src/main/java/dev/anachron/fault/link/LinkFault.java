@@ -11,6 +11,7 @@ import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.FaultType;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,11 @@ public record LinkFault(Filter filter, Trouble trouble) implements Fault {
                 true,
                 arguments ->
                         new LinkFault(arguments.filter(), trouble.apply(arguments.settings())));
+    }
+
+    @Override
+    public FaultType type() {
+        return trouble.type();
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.FaultType;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -98,6 +99,11 @@ public record Loss(double share, double burst) implements Trouble {
                 "From here on, " + (share >= 1 ? "all" : Shares.percent(share) + " of the")
                         + " messages " + messages + " were lost" + bursts + ".",
                 "Messages " + messages + " got through again.");
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.LOSS;
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.anachron.network.Envelope;
 import dev.anachron.network.Fate;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.FaultType;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,6 +22,11 @@ record LostConnections(double share) implements Trouble {
     @Override
     public String text() {
         return "loss of " + Shares.percent(share) + " of connections";
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.LOSS;
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -39,6 +40,11 @@ public record Reorder(double share, Settings.Range by) implements Trouble {
     public String text() {
         return "reordering of " + Shares.percent(share) + " by " + SimTime.span(by.lowNanos())
                 + ".." + SimTime.span(by.highNanos());
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.REORDERING;
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -35,6 +36,11 @@ public record Spare(long withinNanos) implements Trouble {
     @Override
     public String text() {
         return "sparing";
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.SPARING;
     }
 
     @Override

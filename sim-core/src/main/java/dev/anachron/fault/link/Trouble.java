@@ -4,11 +4,15 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.fault.Fault;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
 /** An effect of a fault on messages. */
 public interface Trouble {
+    /** What it does. */
+    FaultType type();
+
     /** The failures that it causes. */
     List<FailureMode> failureModes();
 

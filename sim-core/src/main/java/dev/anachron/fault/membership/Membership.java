@@ -7,6 +7,7 @@ import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.Administer;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,11 @@ public record Membership(List<String> add, List<String> remove) implements Fault
             false,
             arguments ->
                     new Membership(arguments.groups().get(0), arguments.groups().get(1)));
+
+    @Override
+    public FaultType type() {
+        return add.isEmpty() ? FaultType.REMOVAL : FaultType.MEMBERSHIP;
+    }
 
     @Override
     public List<FailureMode> failureModes() {

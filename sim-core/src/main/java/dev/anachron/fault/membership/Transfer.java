@@ -7,6 +7,7 @@ import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.Administer;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -19,6 +20,11 @@ public record Transfer(List<String> targets) implements Fault {
             List.of(),
             false,
             arguments -> new Transfer(arguments.groups().get(0)));
+
+    @Override
+    public FaultType type() {
+        return FaultType.TRANSFER;
+    }
 
     @Override
     public List<FailureMode> failureModes() {

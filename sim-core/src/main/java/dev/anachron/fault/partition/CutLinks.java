@@ -5,6 +5,7 @@ import dev.anachron.fault.Fault;
 import dev.anachron.fault.World;
 import dev.anachron.network.Topology;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,11 @@ import java.util.stream.Stream;
 
 /** Cuts single links, each in one direction. Nodes with other links can still reach all others. */
 public record CutLinks(List<Topology.Link> links) implements Fault {
+    @Override
+    public FaultType type() {
+        return FaultType.PARTITION;
+    }
+
     @Override
     public List<FailureMode> failureModes() {
         return List.of(FailureMode.LOSS);

@@ -7,6 +7,7 @@ import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.network.Topology;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,16 @@ public record Partition(List<List<String>> groups, boolean oneWay) implements Fa
         return arguments.links().isEmpty()
                 ? new Partition(arguments.groups(), arguments.oneWay())
                 : new CutLinks(arguments.links());
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.PARTITION;
+    }
+
+    @Override
+    public boolean splits() {
+        return !oneWay;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.anachron.fault.partition;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.FaultType;
 
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +24,16 @@ public record Shaped(String shape) implements Fault {
                 .filter(shape -> shape.word().equals(word))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.PARTITION;
+    }
+
+    @Override
+    public boolean splits() {
+        return of(shape) != Shape.MAJORITIES_RING;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -21,6 +22,11 @@ public record Crash(List<String> targets) implements Fault {
             List.of(),
             true,
             arguments -> new Crash(arguments.groups().get(0)));
+
+    @Override
+    public FaultType type() {
+        return FaultType.CRASH;
+    }
 
     @Override
     public List<FailureMode> failureModes() {

@@ -12,6 +12,7 @@ import dev.anachron.network.Fate;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
+import dev.anachron.trace.FaultType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,11 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
             throw new IllegalArgumentException(
                     "fewer than no followers cannot lag; expected 'behind' of 0 or more");
         }
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.FAILOVERS;
     }
 
     @Override

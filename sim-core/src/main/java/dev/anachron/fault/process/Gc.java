@@ -11,6 +11,7 @@ import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -45,6 +46,11 @@ public record Gc(List<String> targets, Latency every, Latency pause) implements 
             throw new IllegalArgumentException(
                     "a process cannot pause so often; expected 'every' of 1ms or more");
         }
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.GARBAGE_COLLECTION;
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -33,6 +34,11 @@ public record Pause(List<String> targets, boolean withinHandler) implements Faul
     /** A pause that begins at once. */
     public Pause(List<String> targets) {
         this(targets, false);
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.PAUSE;
     }
 
     @Override

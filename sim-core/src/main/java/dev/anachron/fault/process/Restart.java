@@ -6,6 +6,7 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -18,6 +19,11 @@ public record Restart(List<String> targets) implements Fault {
             List.of(),
             false,
             arguments -> new Restart(arguments.groups().get(0)));
+
+    @Override
+    public FaultType type() {
+        return FaultType.RESTART;
+    }
 
     @Override
     public List<FailureMode> failureModes() {

@@ -8,6 +8,7 @@ import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -37,6 +38,11 @@ public record RollingRestart(List<String> targets, long downNanos, long everyNan
             throw new IllegalArgumentException("the next would stop before the last is up again;"
                     + " expected 'every' longer than 'down'");
         }
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.ROLLING_RESTART;
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,11 @@ public record Slow(List<String> targets, double times) implements Fault {
             throw new IllegalArgumentException(
                     "a slow process takes longer; expected 'times' of more than 1");
         }
+    }
+
+    @Override
+    public FaultType type() {
+        return FaultType.SLOWNESS;
     }
 
     @Override

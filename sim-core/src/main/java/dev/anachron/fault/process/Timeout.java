@@ -7,6 +7,7 @@ import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
+import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
@@ -29,6 +30,11 @@ public record Timeout(List<String> targets, String timer) implements Fault {
             arguments -> new Timeout(
                     arguments.groups().get(0),
                     arguments.settings().has("timer") ? arguments.settings().word("timer") : ""));
+
+    @Override
+    public FaultType type() {
+        return FaultType.TIMEOUT;
+    }
 
     @Override
     public List<FailureMode> failureModes() {

@@ -1,8 +1,10 @@
 package dev.anachron.protocol.cache;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Phrase;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -38,6 +40,9 @@ final class Cache implements Node {
     private final NodeContext context;
     /** The node from which it fetches: the origin, or another cache in between. */
     private final NodeId source;
+
+    /** Every miss waits for it, so it is made once. */
+    private final transient Described freshCopy;
 
     private final long ttlNanos;
     private final long retryNanos;
@@ -84,6 +89,7 @@ final class Cache implements Node {
         this.source = settings.flag("layers")
                 ? nodes.get(nodes.indexOf(context.self()) - 1)
                 : nodes.get(0);
+        this.freshCopy = new Phrase("a fresh copy from " + source);
         this.ttlNanos = settings.duration("ttl");
         this.retryNanos = settings.duration("fetch-timeout");
         this.gossipNanos = settings.duration("gossip");
@@ -134,6 +140,7 @@ final class Cache implements Node {
             answer(key, entry, asker, out);
             return;
         }
+        out.waits(asker.who(), freshCopy);
         Fetching under = fetching.get(key);
         if (under == null) {
             fetching.put(key, new Fetching(now(), new ArrayList<>(List.of(asker))));
@@ -186,6 +193,11 @@ final class Cache implements Node {
         Version latest = changed.getOrDefault(copy.key(), Version.NONE);
         if (bugs.contains(Bug.KEEP_LATE_ANSWERS) || entry.version().compareTo(latest) >= 0) {
             keep(copy.key(), entry, out);
+        } else {
+            out.refuses(
+                    source,
+                    to -> to.word(
+                            "it had been told of a newer version, and did not keep this one"));
         }
         fetched.askers().forEach(asker -> answer(copy.key(), entry, asker, out));
     }
@@ -260,6 +272,10 @@ final class Cache implements Node {
             return;
         }
         if (servesStale && old != null) {
+            out.refuses(
+                    context.self(),
+                    to -> to.value("it had stopped waiting for " + source + " after "
+                            + SimTime.length(retryNanos) + ", and used its old copy"));
             fetching.remove(key);
             under.askers().forEach(asker -> answer(key, old, asker, out));
         } else {

@@ -10,6 +10,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Timer;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -71,6 +72,11 @@ public final class CacheProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(CacheMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(Cache.FetchAgain.class, Cache.GossipDue.class);
     }
 
     /** Any node answers reads, and the origin takes the writes of clients that see it. */

@@ -7,6 +7,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.spi.Timer;
 
 import java.util.Arrays;
 import java.util.List;
@@ -72,6 +73,11 @@ public final class ClocksProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(Letter.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(ClocksNode.NextDue.class);
     }
 
     @Override

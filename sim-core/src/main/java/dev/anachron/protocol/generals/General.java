@@ -97,9 +97,14 @@ final class General implements Node {
         Response.Done answer = answers.get(request.client());
         if (answer != null && answer.serial() == request.serial()) {
             reply(request, answer, out);
-        } else if (self.equals(commander) && !isKnown(request)) {
-            waiting.add(request);
-            command(out);
+        } else if (self.equals(commander)) {
+            out.waits(
+                    request.client(),
+                    to -> to.word("the rounds in which the generals pass on its orders"));
+            if (!isKnown(request)) {
+                waiting.add(request);
+                command(out);
+            }
         }
     }
 

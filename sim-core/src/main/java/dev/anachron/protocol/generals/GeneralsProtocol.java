@@ -11,6 +11,7 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.spi.Timer;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,6 +66,11 @@ public final class GeneralsProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(Order.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(General.Decide.class);
     }
 
     /** A client believes an answer that m+1 generals give, since one of them is loyal. */

@@ -16,6 +16,7 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
+import dev.anachron.spi.Timer;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,6 +77,11 @@ public final class GossipProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(GossipMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(Replica.GossipDue.class);
     }
 
     @Override

@@ -105,7 +105,7 @@ final class Replica implements Node {
         if (command.readsOnly()) {
             Version version = kept.newest(key);
             out.note(new Fact.Served(
-                    request.client(), request.serial(), to -> to.word("own state, as it is")));
+                    request.client(), request.serial(), Fact.Served.OWN_COPY));
             out.reply(request, request.done(kept.objects().value(key), version, version));
         } else if (same == null || same.serial() < request.serial()) {
             change(request, out);

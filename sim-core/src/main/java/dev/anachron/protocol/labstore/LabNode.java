@@ -1,6 +1,7 @@
 package dev.anachron.protocol.labstore;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * leader for an election time-out.
  */
 final class LabNode implements Node {
+    private static final Described LATER_TERM = to -> to.word("it was already in a later term");
+
     private final NodeContext context;
     private final long heartbeatNanos;
     private final long electionNanos;
@@ -140,6 +143,8 @@ final class LabNode implements Node {
         leads = leader.equals(context.self());
         if (leads) {
             replicate(-1, out);
+        } else {
+            out.waits(context.self(), to -> to.value(leader + ", the only node that could lead"));
         }
     }
 
@@ -163,11 +168,15 @@ final class LabNode implements Node {
         } else if (message instanceof Heartbeat heartbeat) {
             if (heartbeat.term() >= term) {
                 follow(from, heartbeat.term());
+            } else {
+                out.refuses(from, LATER_TERM);
             }
         } else if (message instanceof Replicate replicate) {
             if (replicate.term() >= term) {
                 follow(from, replicate.term());
                 take(replicate.data(), out);
+            } else {
+                out.refuses(from, LATER_TERM);
             }
             out.send(from, new Replicated(replicate.round()));
         } else if (message instanceof Replicated replicated) {
@@ -266,6 +275,8 @@ final class LabNode implements Node {
         rounds++;
         open.put(rounds, new Round(request, written));
         out.setTimer(new PeersLate(rounds), peerNanos);
+        out.waits(
+                request.client(), to -> to.word("the answers of all other nodes, or its time-out"));
         return rounds;
     }
 
@@ -280,9 +291,19 @@ final class LabNode implements Node {
             answer(request, strongest(round), "the first node with a value", out);
         } else if (round.cells.size() + 1 >= writeQuorum
                 || !repairs.contains(Repair.WRITE_QUORUM_COUNTS)) {
+            if (round.cells.size() + 1 < writeQuorum) {
+                out.refuses(
+                        context.self(),
+                        to -> to.word(
+                                "it had stopped waiting for its write quorum, after its time-out"));
+            }
             answers.put(request.client(), round.written);
             out.note(new Fact.Acknowledged(round.written.version()));
             out.reply(request, round.written);
+        } else {
+            out.refuses(
+                    request.client(),
+                    to -> to.word("it had fewer acknowledgements than its write quorum"));
         }
     }
 

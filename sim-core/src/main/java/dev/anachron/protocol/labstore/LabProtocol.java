@@ -9,6 +9,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Timer;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,6 +62,12 @@ public final class LabProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(LabMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(
+                LabNode.HeartbeatDue.class, LabNode.ElectionCheck.class, LabNode.PeersLate.class);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Timer;
 
 import java.util.List;
 
@@ -77,6 +78,11 @@ public final class LockProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(LockMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(LockService.LeaseOver.class);
     }
 
     /** Each of the two nodes serves the commands that are about its task. */

@@ -132,6 +132,10 @@ final class LockService implements Node {
     private void onAcquire(Request request, String lock, Outbox out) {
         Hold held = held(lock, out);
         if (held != null && !held.client.equals(request.client())) {
+            out.refuses(
+                    request.client(),
+                    to -> to.value("it kept the lock for " + held.client
+                            + ", whose lease had not run out"));
             Reason reason = new Reason.HeldBy(held.client, held.token);
             out.reply(request, new Response.Busy(request.serial(), request.attempt(), reason));
             return;
@@ -140,6 +144,7 @@ final class LockService implements Node {
         Hold hold = held != null && held.isFor(request) ? held : promise(request, lock, out);
         hold.waiting = request;
         if (registers && !hold.given) {
+            out.waits(request.client(), to -> to.word("the storage to confirm the new token"));
             out.send(storage, new Register(hold.token));
         } else {
             give(hold, out);
@@ -185,6 +190,7 @@ final class LockService implements Node {
             free(release.key(), Change.RELEASED, out);
             done(request, Value.NIL, out);
         } else {
+            out.refuses(request.client(), to -> to.word("it had no running lease with that token"));
             Reason reason = new Reason.NotTheHolder(release.token());
             out.reply(request, new Response.Refused(request.serial(), request.attempt(), reason));
         }

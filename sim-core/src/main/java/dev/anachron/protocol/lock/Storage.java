@@ -82,6 +82,10 @@ final class Storage implements Node {
         } else if (last != null && last.serial() >= request.serial()) {
             repeat(request, last, out);
         } else if (isFencedOff(command)) {
+            out.refuses(
+                    request.client(),
+                    to -> to.value("it had already seen token " + newestToken
+                            + ", which was newer than that of the write"));
             Reason reason = new Reason.OldToken(((Command.Write) command).token(), newestToken);
             out.reply(request, new Response.Refused(request.serial(), request.attempt(), reason));
         } else {

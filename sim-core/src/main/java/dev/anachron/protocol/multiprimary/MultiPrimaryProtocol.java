@@ -11,6 +11,7 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
+import dev.anachron.spi.Timer;
 
 import java.util.Arrays;
 import java.util.List;
@@ -75,6 +76,11 @@ public final class MultiPrimaryProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(MultiPrimaryMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(Primary.ExchangeDue.class);
     }
 
     @Override

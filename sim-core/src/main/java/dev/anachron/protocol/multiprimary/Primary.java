@@ -97,7 +97,7 @@ final class Primary implements Node {
             Change newest = copy.last();
             Version version = newest == null ? Version.NONE : newest.version();
             out.note(new Fact.Served(
-                    request.client(), request.serial(), to -> to.word("own state, as it is")));
+                    request.client(), request.serial(), Fact.Served.OWN_COPY));
             out.reply(request, request.done(copy.value(), version, version));
         } else if (same == null || same.serial() < request.serial()) {
             Change change = change(request);
@@ -114,6 +114,7 @@ final class Primary implements Node {
                     change.version(), change.client(), command, change.value(), madeOf(command)));
             out.save(change);
             take(change, out);
+            sayIfLost(request.client(), change, out);
             context.peers().forEach(peer -> out.send(peer, new Changes(List.of(change))));
             answer(request, change, out);
         } else if (same.serial() == request.serial()) {
@@ -185,10 +186,7 @@ final class Primary implements Node {
             onRequest(request, out);
         } else if (message instanceof Changes those) {
             for (Change change : those.changes()) {
-                if (!known.covers(change.version()) && isNext(change)) {
-                    out.save(change);
-                    take(change, out);
-                }
+                onChange(from, change, out);
             }
         } else if (message instanceof Known its) {
             List<Change> missing = changes.stream()
@@ -197,6 +195,30 @@ final class Primary implements Node {
             if (!missing.isEmpty()) {
                 out.send(from, new Changes(missing));
             }
+        }
+    }
+
+    private void onChange(NodeId from, Change change, Outbox out) {
+        if (known.covers(change.version())) {
+            return;
+        }
+        if (isNext(change)) {
+            out.save(change);
+            take(change, out);
+            sayIfLost(from, change, out);
+        } else {
+            out.refuses(from, to -> to.word("it lacked earlier changes"));
+        }
+    }
+
+    private void sayIfLost(NodeId from, Change change, Outbox out) {
+        Change kept =
+                conflicts == Conflicts.LAST_WRITE_WINS ? copy(change.key()).last() : null;
+        if (kept != null && change.isOlderThan(kept)) {
+            out.refuses(
+                    from,
+                    to -> to.value("it kept version " + kept.version() + " of " + change.key()
+                            + ", which won over " + change.version()));
         }
     }
 

@@ -97,6 +97,9 @@ final class EachForItsOwn implements Policy {
         refusals++;
         backsOff = true;
         out.setTimer(TryAgain.ONLY, context.random().between(0, atMostNanos));
+        if (atMostNanos > 0) {
+            out.waits(context.self(), to -> to.word("a random time, since it had been outbid"));
+        }
     }
 
     @Override

@@ -32,6 +32,8 @@ import java.util.List;
 
 /** A node that is proposer, acceptor and learner at once (section 2.5), and serves clients. */
 final class PaxosNode implements Node {
+    private static final Described OUTBID = to -> to.word("it had promised a higher ballot");
+
     private final Acceptor acceptor;
     private final Learner learner;
     private final Proposer proposer;
@@ -84,6 +86,8 @@ final class PaxosNode implements Node {
         if (answer instanceof Promise) {
             proposer.giveWay(prepare.ballot(), out);
             proposer.policy().onPromised(out);
+        } else if (prepare.ballot() < acceptor.promised()) {
+            out.refuses(from, OUTBID);
         }
     }
 
@@ -91,6 +95,8 @@ final class PaxosNode implements Node {
         PaxosMessage answer = acceptor.onAccept(accept, out);
         if (answer instanceof Accepted) {
             proposer.policy().onHeard(from, accept.proposal().ballot(), accept.chosen(), out);
+        } else {
+            out.refuses(from, OUTBID);
         }
         out.send(from, answer);
     }
@@ -99,6 +105,7 @@ final class PaxosNode implements Node {
 
     private void onHeartbeat(NodeId from, Heartbeat heartbeat, Outbox out) {
         if (heartbeat.ballot() < acceptor.promised()) {
+            out.refuses(from, OUTBID);
             out.send(from, new Refused(heartbeat.ballot(), acceptor.promised()));
             return;
         }
@@ -165,6 +172,11 @@ final class PaxosNode implements Node {
             learner.answer(request.client(), out);
         } else {
             proposer.policy().onCommand(request, out);
+        }
+        if (!learner.hasExecuted(request)) {
+            out.waits(
+                    request.client(),
+                    to -> to.word("a majority of the acceptors to choose the command"));
         }
     }
 

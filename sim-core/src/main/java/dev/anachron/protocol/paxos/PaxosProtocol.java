@@ -9,6 +9,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Timer;
 
 import java.util.Arrays;
 import java.util.List;
@@ -68,6 +69,11 @@ public final class PaxosProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(PaxosMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(PaxosTimer.Timeout.class, PaxosTimer.TryAgain.class, PaxosTimer.Tick.class);
     }
 
     @Override

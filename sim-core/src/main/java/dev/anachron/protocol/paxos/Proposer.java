@@ -1,5 +1,6 @@
 package dev.anachron.protocol.paxos;
 
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.paxos.Decree.ClientCommand;
@@ -26,6 +27,11 @@ import org.jspecify.annotations.Nullable;
  * proposes this value. Its {@link Policy} decides when to begin, and what to do after each phase.
  */
 final class Proposer {
+    private static final Described PROMISES =
+            to -> to.word("the promises of a majority of the acceptors");
+    private static final Described PROMISES_IN_VAIN =
+            to -> to.word("promises for a ballot that was no higher than one that had outbid it");
+
     private final NodeContext context;
     private final Rules rules;
     private final Ballots ballots;
@@ -100,7 +106,8 @@ final class Proposer {
 
     private void become(Role next, Outbox out) {
         role = next;
-        out.note(new Fact.Role(title(), "ballot", ballot(), policy.leads()));
+        boolean stands = !(role instanceof Idle) && !policy.leads();
+        out.note(new Fact.Role(title(), "ballot", ballot(), policy.leads(), stands));
     }
 
     /** Handles an acceptor's answer. The acceptor of this node answers without a message. */
@@ -126,6 +133,9 @@ final class Proposer {
         Prepare prepare = new Prepare(preparing.ballot(), preparing.from());
         context.peers().forEach(peer -> out.send(peer, prepare));
         take(context.self(), acceptor.onPrepare(prepare, out), out);
+        if (role instanceof Preparing) {
+            out.waits(context.self(), last > heardOf ? PROMISES : PROMISES_IN_VAIN);
+        }
     }
 
     private void onPromise(NodeId from, Promise promise, Outbox out) {

@@ -83,7 +83,7 @@ final class Learning {
         }
         told.headMap(replica.executed() + 1).clear();
         if (known.began() != null) {
-            viewChanges.onNewView(known.began(), out);
+            viewChanges.onNewView(from, known.began(), out);
         }
     }
 }

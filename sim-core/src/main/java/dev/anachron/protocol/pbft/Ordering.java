@@ -75,8 +75,11 @@ final class Ordering {
 
     /** A request gets one number in a view, however often it is sent. It waits while no number is free. */
     void propose(Request request, Outbox out) {
-        if (numbered.getOrDefault(request.client(), 0L) >= request.serial()
-                || !isBetweenWaterMarks(last + 1)) {
+        if (numbered.getOrDefault(request.client(), 0L) >= request.serial()) {
+            return;
+        }
+        if (!isBetweenWaterMarks(last + 1)) {
+            replica.reasons.waitsForNumbers(request, out);
             return;
         }
         Version at = new Version(replica.view(), last + 1);
@@ -103,6 +106,9 @@ final class Ordering {
                 && !accepted.containsKey(proposal.number())
                 && isBetweenWaterMarks(proposal.number())) {
             acceptAsBackup(proposal, out);
+        } else {
+            replica.reasons.refusesProposal(
+                    from, proposal, accepted.get(proposal.number()), lowWaterMark, out);
         }
     }
 

@@ -71,7 +71,7 @@ final class PbftNode implements Node {
         } else if (message instanceof ViewChange change) {
             viewChanges.onViewChange(from, change, out);
         } else if (message instanceof NewView begins) {
-            viewChanges.onNewView(begins, out);
+            viewChanges.onNewView(from, begins, out);
         } else if (message instanceof Ask ask) {
             learning.onAsk(from, ask, out);
         } else if (message instanceof Known known) {
@@ -92,6 +92,7 @@ final class PbftNode implements Node {
         } else if (replica.hasBegun() && !relayed) {
             replica.relay(request, out);
         }
+        replica.reasons.waitsForExecution(request, out);
     }
 
     @Override

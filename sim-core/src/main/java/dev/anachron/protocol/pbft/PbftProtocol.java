@@ -10,6 +10,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Timer;
 
 import java.util.Arrays;
 import java.util.List;
@@ -60,6 +61,11 @@ public final class PbftProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(PbftMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(PbftTimer.Timeout.class, PbftTimer.Repeat.class, PbftTimer.Behind.class);
     }
 
     /** A client believes an answer that f+1 replicas give, since one of them is honest. */

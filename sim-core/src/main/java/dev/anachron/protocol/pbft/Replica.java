@@ -31,6 +31,7 @@ import java.util.TreeMap;
 final class Replica {
     final NodeContext context;
     final Rules rules;
+    final transient Reasons reasons = new Reasons(this);
 
     private long view;
     /** False between its view change and the new view. */
@@ -137,7 +138,7 @@ final class Replica {
     }
 
     private void noteRole(Outbox out) {
-        out.note(new Fact.Role(role(), "view", view));
+        out.note(new Fact.Role(role(), "view", view, leads(), false));
     }
 
     String role() {
@@ -220,6 +221,9 @@ final class Replica {
         }
         Waiting waited = waiting.remove(request.client());
         if (waited != null && begun && timer.onExecuted(request.client(), waited.sinceNanos())) {
+            if (!timer.runsFor(request.client())) {
+                reasons.restartsTimer(out);
+            }
             timer.stop(out);
             startTimerIfWaiting(out);
         }

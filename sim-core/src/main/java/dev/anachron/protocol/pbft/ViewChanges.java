@@ -77,6 +77,9 @@ final class ViewChanges {
         wanted(replica.view()).put(replica.self(), own);
         replica.broadcast(own, out);
         proceed(out);
+        if (!replica.hasBegun()) {
+            replica.reasons.waitsForView(inFavour().size(), out);
+        }
     }
 
     void onViewChange(NodeId from, ViewChange change, Outbox out) {
@@ -85,6 +88,8 @@ final class ViewChanges {
         if (late) {
             if (latest != null && latest.view() >= change.view()) {
                 out.send(from, latest);
+            } else if (change.view() < replica.view()) {
+                replica.reasons.refusesOldView(from, out);
             }
             return;
         }
@@ -144,11 +149,13 @@ final class ViewChanges {
     }
 
     /** Any replica may pass it on: the view changes in it prove it. */
-    void onNewView(NewView begins, Outbox out) {
+    void onNewView(NodeId from, NewView begins, Outbox out) {
         boolean news = begins.view() > replica.view()
                 || (begins.view() == replica.view() && !replica.hasBegun());
         if (news && follows(begins)) {
             begin(begins, out);
+        } else if (news) {
+            replica.reasons.refusesNewView(from, out);
         }
     }
 

@@ -34,6 +34,10 @@ final class ViewTimer {
         return running;
     }
 
+    boolean runsFor(NodeId client) {
+        return client.equals(awaited);
+    }
+
     void start(@Nullable NodeId client, Outbox out) {
         running = true;
         awaited = client;

@@ -68,6 +68,7 @@ final class Failover {
             out.send(peer, new Propose(candidate.epoch(), planned));
         }
         promised(candidate, replica.self(), replica.log.last(), out);
+        replica.reasons.waitsForPromises(out);
     }
 
     void onPromise(NodeId from, Promise message, Outbox out) {
@@ -89,6 +90,7 @@ final class Failover {
         } else {
             replica.follow(candidate.epoch(), chosen, out);
             out.send(chosen, new Promote(candidate.epoch()));
+            replica.reasons.waitsForSuccessor(chosen, out);
         }
     }
 
@@ -122,6 +124,7 @@ final class Failover {
     /** A node that hears a primary, or is a candidate itself, does not answer. */
     void onPropose(NodeId from, Propose message, Outbox out) {
         if (message.epoch() <= replica.epoch()) {
+            replica.reasons.refusesKnownEpoch(from, out);
             out.send(from, new Superseded(replica.epoch()));
             return;
         }
@@ -133,6 +136,8 @@ final class Failover {
             replica.follow(message.epoch(), null, out);
             out.note(new Fact.Voted(from, "epoch", message.epoch()));
             out.send(from, new Promise(message.epoch(), replica.log.last()));
+        } else {
+            replica.reasons.refusesCandidate(from, out);
         }
     }
 
@@ -152,9 +157,11 @@ final class Failover {
     }
 
     /** Fencing: a node that hears of a later epoch stops being the primary. */
-    void onSuperseded(Superseded message, Outbox out) {
+    void onSuperseded(NodeId from, Superseded message, Outbox out) {
         if (message.epoch() > replica.epoch() && !replica.isDeaf()) {
             replica.follow(message.epoch(), null, out);
+        } else if (message.epoch() > replica.epoch()) {
+            replica.reasons.staysPrimary(from, message.epoch(), out);
         }
     }
 }

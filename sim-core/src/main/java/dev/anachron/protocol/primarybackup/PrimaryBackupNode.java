@@ -73,7 +73,7 @@ final class PrimaryBackupNode implements Node {
         } else if (message instanceof Missing missing) {
             replication.onMissing(from, missing, out);
         } else if (message instanceof Superseded superseded) {
-            failover.onSuperseded(superseded, out);
+            failover.onSuperseded(from, superseded, out);
         } else if (message instanceof TransferLeadership to) {
             switchover.onTransfer(to, out);
         } else if (message instanceof TakeOver takeOver) {

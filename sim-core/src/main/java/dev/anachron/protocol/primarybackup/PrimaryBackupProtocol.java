@@ -12,6 +12,7 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
+import dev.anachron.spi.Timer;
 
 import java.util.Arrays;
 import java.util.List;
@@ -116,6 +117,19 @@ public final class PrimaryBackupProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(PrimaryBackupMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(
+                PrimaryBackupTimer.Heartbeat.class,
+                PrimaryBackupTimer.Suspect.class,
+                PrimaryBackupTimer.GiveUpSwitchover.class,
+                PrimaryBackupTimer.WriteBehind.class,
+                PrimaryBackupTimer.Degrade.class,
+                PrimaryBackupTimer.Replay.class,
+                PrimaryBackupTimer.Look.class,
+                PrimaryBackupTimer.TellOldPrimary.class);
     }
 
     /** The setting {@code replication} decides how safe a write is; clients cannot choose. */

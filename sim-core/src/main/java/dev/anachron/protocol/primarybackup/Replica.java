@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Replica {
     final NodeContext context;
     final Rules rules;
+    final transient Reasons reasons = new Reasons(this);
     final Log log = new Log();
 
     private long epoch = 1;
@@ -72,7 +73,7 @@ final class Replica {
         if (!context.saved().isEmpty()) {
             out.note(new Fact.Recover(log.lastPosition()));
         }
-        out.note(new Fact.Role(role.text(), "epoch", epoch));
+        noteRole(out);
         if (!(role instanceof Primary)) {
             trustPrimary(out); // it may have heard a primary just before it went down
         }
@@ -102,7 +103,12 @@ final class Replica {
 
     void become(Role next, Outbox out) {
         role = next;
-        out.note(new Fact.Role(role.text(), "epoch", epoch));
+        noteRole(out);
+    }
+
+    private void noteRole(Outbox out) {
+        out.note(new Fact.Role(
+                role.text(), "epoch", epoch, role instanceof Primary, role instanceof Candidate));
     }
 
     /** Whether it ignores later epochs. */
@@ -308,6 +314,7 @@ final class Replica {
             Request request = primary.takeWaiting(change.client(), entry.position());
             SessionStore.Session session = state.session(change.client());
             if (request != null && session != null && session.serial() == request.serial()) {
+                reasons.acknowledges(primary, out);
                 answer(request, session, out);
             }
         }

@@ -30,16 +30,19 @@ final class Replication {
 
     void onReplicate(NodeId from, Replicate message, Outbox out) {
         if (message.epoch() < replica.epoch()) {
+            replica.reasons.refusesOldEpoch(from, out);
             out.send(from, new Superseded(replica.epoch()));
             return;
         }
         boolean rival = replica.role() instanceof Primary && message.epoch() == replica.epoch();
         if (rival || replica.isDeaf()) {
+            replica.reasons.staysPrimary(from, message.epoch(), out);
             return;
         }
         replica.hear(from, message.epoch(), out);
         replica.hasHeardOf(message.lastPosition());
         if (!replica.log.has(message.previous())) {
+            replica.reasons.refusesEntries(from, out);
             long resumeAt = replica.log.resumeAt(message.previous().position());
             out.send(from, new Missing(replica.epoch(), resumeAt));
             return;
@@ -53,6 +56,7 @@ final class Replication {
                     new Replay(replica.epoch(), message.lastPosition(), from, message.sentNanos());
             out.setTimer(replay, rules.replayNanos());
             if (shows) {
+                replica.reasons.waitsForReplay(from, out);
                 return; // it is acknowledged when it is replayed
             }
         } else {

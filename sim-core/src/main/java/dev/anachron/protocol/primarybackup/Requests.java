@@ -54,11 +54,14 @@ final class Requests {
         if (read && request.level().equals(ConsistencyLevel.EVENTUAL)) {
             onRead(request, out);
         } else if (!(replica.role() instanceof Primary primary)) {
+            replica.reasons.redirects(request, out);
             NodeId known = replica.role() instanceof Backup backup ? backup.primary() : null;
             out.reply(request, new Response.Redirect(request.serial(), request.attempt(), known));
         } else if (!replication.holdsLease(primary)) {
+            replica.reasons.refusesWithoutLease(request, out);
             out.reply(request, new Response.Redirect(request.serial(), request.attempt(), null));
         } else if (read && replica.done() < primary.inherited) {
+            replica.reasons.refusesWhileCatchingUp(request, out);
             out.reply(request, new Response.Busy(request.serial(), request.attempt(), CATCHING_UP));
         } else if (read) {
             onRead(request, out);
@@ -73,8 +76,11 @@ final class Requests {
             if (request.serial() == session.serial()) {
                 replica.answer(request, session, out);
             }
-        } else if (!primary.isUnderWay(request)) {
+        } else if (primary.isUnderWay(request)) {
+            replica.reasons.waitsForBackups(request, out);
+        } else {
             if (primary.successor != null) {
+                replica.reasons.handsOver(request, primary.successor, out);
                 out.reply(
                         request,
                         new Response.Busy(request.serial(), request.attempt(), HANDING_OVER));
@@ -84,6 +90,7 @@ final class Requests {
                     new Entry.Change(request.client(), request.serial(), request.command()), out);
             primary.awaits(replica.log.lastPosition(), request);
             replication.proceed(primary, out);
+            replica.reasons.waitsForBackups(request, out);
         }
     }
 

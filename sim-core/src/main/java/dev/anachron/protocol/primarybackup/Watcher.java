@@ -1,6 +1,7 @@
 package dev.anachron.protocol.primarybackup;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Agreed;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Appoint;
@@ -121,12 +122,16 @@ final class Watcher implements Node {
     private void onSuspect(Outbox out) {
         hearPrimary(out);
         if (isContradicted()) {
+            out.waits(context.self(), to -> to.word("the replicas to miss the primary, too"));
             return;
         }
         agree(Math.max(epoch, agreedEpoch) + 1, out);
         agreeing.clear();
         others.forEach(watcher -> out.send(watcher, new Missed(agreedEpoch, primary)));
         agreed(context.self(), out);
+        if (!others.isEmpty()) {
+            out.waits(context.self(), to -> to.value(agreement()));
+        }
     }
 
     private long silentNanos(NodeId node) {
@@ -193,6 +198,8 @@ final class Watcher implements Node {
             agree(missed.epoch(), out);
             out.note(new Fact.Voted(from, "epoch", missed.epoch()));
             out.send(from, new Agreed(missed.epoch()));
+        } else {
+            out.refuses(from, to -> to.value(whyNoAgreement(missed)));
         }
     }
 
@@ -212,6 +219,8 @@ final class Watcher implements Node {
             replicas.stream()
                     .filter(node -> !node.equals(old)) // it is told later, when it is heard again
                     .forEach(node -> out.send(node, new Appoint(epoch, chosen)));
+        } else {
+            out.waits(context.self(), to -> to.value(replicaToPromote()));
         }
     }
 
@@ -241,6 +250,40 @@ final class Watcher implements Node {
     private Version last(NodeId node) {
         Seen seen = reports.get(node);
         return seen == null ? Version.NONE : seen.report().last();
+    }
+
+    // Why it refuses or waits, for stories
+
+    private String agreement() {
+        return "a majority of the watchers (" + NodeId.list(rules.watchers(context.nodes()))
+                + ") to agree that " + primary + " was down";
+    }
+
+    private String whyNoAgreement(Missed missed) {
+        if (!missed.primary().equals(primary)) {
+            return "it took " + primary + " for the primary";
+        }
+        if (hears(primary)) {
+            return "it had not yet missed " + primary + " for "
+                    + SimTime.length(rules.minSuspectNanos());
+        }
+        return isContradicted()
+                ? "it knew of a replica that did not miss the primary"
+                : "it had already agreed to a failover in that epoch or a later one";
+    }
+
+    private String replicaToPromote() {
+        List<NodeId> heard = replicas.stream()
+                .filter(node -> !node.equals(primary) && hears(node))
+                .toList();
+        if (heard.isEmpty()) {
+            return "a replica to promote in place of " + primary + ", but heard none";
+        }
+        return "a replica fit to promote, since " + NodeId.list(heard)
+                + (rules.promotes() == Rules.Promotes.IN_SYNC
+                        ? " had not been in sync with "
+                        : " lacked changes acknowledged by ")
+                + primary;
     }
 
     @Override

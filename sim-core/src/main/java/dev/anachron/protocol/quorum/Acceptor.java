@@ -1,6 +1,8 @@
 package dev.anachron.protocol.quorum;
 
+import dev.anachron.base.Described;
 import dev.anachron.base.Description;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.quorum.QuorumMessage.Accept;
 import dev.anachron.protocol.quorum.QuorumMessage.Accepted;
@@ -16,6 +18,8 @@ import java.util.TreeMap;
 
 /** Gives promises and accepts proposals for the objects of a replica (Lamport, "Paxos made simple", 2001, section 2.2). */
 final class Acceptor {
+    private static final Described OUTBID = to -> to.word("it had promised a higher ballot");
+
     private final Replica replica;
     private final SortedMap<String, Version> promised = new TreeMap<>();
     private final SortedMap<String, Proposal> accepted = new TreeMap<>();
@@ -49,10 +53,11 @@ final class Acceptor {
     }
 
     /** Phase 1: promises, and reports the last proposal that it has accepted. */
-    QuorumMessage onPrepare(Prepare prepare, Outbox out) {
+    QuorumMessage onPrepare(NodeId from, Prepare prepare, Outbox out) {
         String key = prepare.key();
         Version known = promised.getOrDefault(key, Version.NONE);
         if (prepare.ballot().compareTo(known) < 0) {
+            out.refuses(from, OUTBID);
             return new Outbid(prepare.ticket(), prepare.ballot(), known);
         }
         promised.put(key, prepare.ballot());
@@ -65,11 +70,12 @@ final class Acceptor {
     }
 
     /** Phase 2: accepts, unless it has promised a higher ballot. */
-    QuorumMessage onAccept(Accept accept, Outbox out) {
+    QuorumMessage onAccept(NodeId from, Accept accept, Outbox out) {
         String key = accept.key();
         Version ballot = accept.proposal().ballot();
         Version known = promised.getOrDefault(key, Version.NONE);
         if (ballot.compareTo(known) < 0) {
+            out.refuses(from, OUTBID);
             return new Outbid(accept.ticket(), ballot, known);
         }
         promised.put(key, ballot);

@@ -85,7 +85,7 @@ final class AntiEntropy {
                 }
             });
         }
-        theirs.cells().forEach((key, cell) -> replica.put(key, cell, out));
+        theirs.cells().forEach((key, cell) -> replica.put(from, key, cell, out));
         if (!lacking.isEmpty()) {
             out.send(from, new Leaf(theirs.leaf(), lacking, false));
         }

@@ -127,6 +127,15 @@ final class Coordinator {
         for (NodeId node : chosen(replicas, rules.readsFrom(), need)) {
             get(round, node, out);
         }
+        if (round.phase instanceof Phase.Reading) {
+            waitsForQuorum(round, out);
+        }
+    }
+
+    private static void waitsForQuorum(Round round, Outbox out) {
+        if (!round.isAnswered()) {
+            out.waits(round.ticket.client(), round);
+        }
     }
 
     void get(Round round, NodeId node, Outbox out) {
@@ -192,6 +201,7 @@ final class Coordinator {
         for (NodeId node : chosen) {
             put(round, node, cell, out);
         }
+        waitsForQuorum(round, out);
     }
 
     /**
@@ -215,6 +225,7 @@ final class Coordinator {
                 put(round, node, result, out);
             }
         }
+        waitsForQuorum(round, out);
     }
 
     private Need beginToWrite(Round round, Cell cell) {
@@ -226,7 +237,7 @@ final class Coordinator {
 
     private void put(Round round, NodeId node, Cell cell, Outbox out) {
         if (node.equals(context.self())) {
-            replica.put(round.key(), cell, out);
+            replica.put(round.ticket.client(), round.key(), cell, out);
             onAcknowledged(round, node, out);
         } else {
             out.send(node, new Put(round.ticket, round.key(), cell));
@@ -255,6 +266,10 @@ final class Coordinator {
         long aheadNanos = numbers.aheadNanos(answered.cell().version());
         if (aheadNanos > 0) {
             early.put(round.ticket, round);
+            out.waits(
+                    round.ticket.client(),
+                    to -> to.word(
+                            "the timestamp of the version to be past on every clock (commit wait)"));
             out.setTimer(new TimeIsPast(round.ticket), aheadNanos);
         } else {
             tell(round, answered.cell(), out);
@@ -296,7 +311,7 @@ final class Coordinator {
             if (newest.isNewerThan(round.cellOf(node))) {
                 round.cells.put(node, newest);
                 if (node.equals(context.self())) {
-                    replica.put(round.key(), newest, out);
+                    replica.put(round.ticket.client(), round.key(), newest, out);
                 } else {
                     out.send(node, new Repair(round.key(), newest));
                 }

@@ -53,4 +53,15 @@ record Need(List<Share> shares) {
         }
         return enough;
     }
+
+    /** {@code 2 of the replicas (n1, n2 and n3)}. */
+    String text(List<NodeId> replicas) {
+        List<String> parts = new ArrayList<>();
+        for (Share share : shares) {
+            List<NodeId> among =
+                    replicas.stream().filter(share.among()::contains).toList();
+            parts.add(share.count() + " of the replicas (" + NodeId.list(among) + ")");
+        }
+        return String.join(" and ", parts);
+    }
 }

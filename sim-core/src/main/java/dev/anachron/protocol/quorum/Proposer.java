@@ -103,10 +103,15 @@ final class Proposer {
         Prepare prepare = new Prepare(Ticket.of(request), bid.key(), ballot);
         for (NodeId node : bid.replicas) {
             if (node.equals(context.self())) {
-                hear(node, acceptor.onPrepare(prepare, out), out);
+                hear(node, acceptor.onPrepare(request.client(), prepare, out), out);
             } else {
                 out.send(node, prepare);
             }
+        }
+        if (!bid.over) {
+            out.waits(
+                    request.client(),
+                    to -> to.word("a majority of the replicas to agree on its proposal"));
         }
     }
 
@@ -161,7 +166,7 @@ final class Proposer {
         Accept accept = new Accept(Ticket.of(bid.request), bid.key(), next);
         for (NodeId node : bid.replicas) {
             if (node.equals(context.self())) {
-                hear(node, acceptor.onAccept(accept, out), out);
+                hear(node, acceptor.onAccept(bid.request.client(), accept, out), out);
             } else {
                 out.send(node, accept);
             }

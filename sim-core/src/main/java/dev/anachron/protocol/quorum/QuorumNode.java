@@ -80,7 +80,7 @@ final class QuorumNode implements Node {
         if (message instanceof Request request) {
             coordinator.onRequest(request, out);
         } else if (message instanceof Put put) {
-            replica.put(put.key(), put.cell(), out);
+            replica.put(from, put.key(), put.cell(), out);
             out.send(from, new PutReply(put.ticket()));
         } else if (message instanceof PutReply reply) {
             coordinator.onPutReply(from, reply, out);
@@ -89,18 +89,18 @@ final class QuorumNode implements Node {
         } else if (message instanceof GetReply reply) {
             coordinator.onGetReply(from, reply, out);
         } else if (message instanceof Repair repair) {
-            replica.put(repair.key(), repair.cell(), out);
+            replica.put(from, repair.key(), repair.cell(), out);
         } else if (message instanceof PutHint hint) {
             onPutHint(from, hint, out);
         } else if (message instanceof Handoff handoff) {
-            replica.put(handoff.key(), handoff.cell(), out);
+            replica.put(from, handoff.key(), handoff.cell(), out);
             out.send(from, new HandoffReply(handoff.key(), handoff.cell()));
         } else if (message instanceof HandoffReply reply) {
             replica.forgetHints(from, reply.key(), reply.cell(), out);
         } else if (message instanceof Prepare prepare) {
-            out.send(from, acceptor.onPrepare(prepare, out));
+            out.send(from, acceptor.onPrepare(from, prepare, out));
         } else if (message instanceof Accept accept) {
-            out.send(from, acceptor.onAccept(accept, out));
+            out.send(from, acceptor.onAccept(from, accept, out));
         } else if (message instanceof QuorumMessage reply && Proposer.hears(reply)) {
             coordinator.proposer().hear(from, reply, out);
         } else if (message instanceof Tree tree) {

@@ -11,6 +11,7 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
+import dev.anachron.spi.Timer;
 
 import java.util.Arrays;
 import java.util.List;
@@ -183,6 +184,17 @@ public final class QuorumProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(QuorumMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(
+                Coordinator.ReplicasLate.class,
+                Coordinator.TimeIsPast.class,
+                Proposer.BidAgain.class,
+                QuorumNode.HandoffDue.class,
+                QuorumNode.CopyDue.class,
+                AntiEntropy.CompareDue.class);
     }
 
     @Override

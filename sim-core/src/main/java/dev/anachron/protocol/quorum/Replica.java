@@ -108,11 +108,14 @@ final class Replica {
     }
 
     /** Adds the versions of a cell that it lacks. */
-    void put(String key, Cell cell, Outbox out) {
+    void put(NodeId from, String key, Cell cell, Outbox out) {
         purgeIfExpired(key, out);
         Cell before = cells.getOrDefault(key, Cell.EMPTY);
         boolean tied = cell.version().position() == before.version().position();
         if (!cell.isNewerThan(before) || (tied && rules.tiesKept())) {
+            if (!before.siblings().containsAll(cell.siblings())) {
+                out.refuses(from, to -> to.value(whyKept(key, before, cell)));
+            }
             return;
         }
         Cell after = before.merge(cell);
@@ -122,6 +125,13 @@ final class Replica {
         if (after.isTombstone() && !rules.tombstones()) {
             purge(key, after, out);
         }
+    }
+
+    private static String whyKept(String key, Cell kept, Cell lost) {
+        return kept.siblings().size() == 1 && lost.siblings().size() == 1
+                ? "it kept version " + kept.version() + " of " + key + ", which won over "
+                        + lost.version()
+                : "it kept its own versions of " + key + ", which won over the ones that it got";
     }
 
     /** Records the versions that the disk has kept through a crash. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * A write that needs not read first begins in Writing.
  */
-final class Round {
+final class Round implements Described {
     final Ticket ticket;
     final Request request;
     /** The replicas that are asked, or written to. */
@@ -112,6 +112,17 @@ final class Round {
     /** The newest versions of all answers so far. */
     Cell newest() {
         return Cell.merged(cells.values());
+    }
+
+    /** Describes the quorum for which it waits; nothing once it is answered. */
+    @Override
+    public void describe(Description to) {
+        if (phase instanceof Phase.Reading reading) {
+            to.value(reading.need().text(replicas)).word("to answer");
+        } else if (phase instanceof Phase.Writing writing) {
+            to.value(writing.need().text(replicas));
+            to.word(readsOnly() ? "to store the value that it had read" : "to store the value");
+        }
     }
 
     /** {@code read x; told by n1 n2; answered}. */

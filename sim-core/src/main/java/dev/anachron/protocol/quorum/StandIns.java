@@ -1,6 +1,7 @@
 package dev.anachron.protocol.quorum;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.protocol.quorum.QuorumMessage.PutHint;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
@@ -57,6 +58,12 @@ final class StandIns {
     }
 
     private void putHint(Round round, NodeId home, NodeId standIn, Cell cell, Outbox out) {
+        if (!round.isAnswered()) {
+            out.refuses(
+                    context.self(),
+                    to -> to.value("it had stopped waiting for the replica " + home + ", and let "
+                            + standIn + " stand in for it"));
+        }
         if (standIn.equals(context.self())) {
             keepHint(round, home, cell, out);
             coordinator.onAcknowledged(round, standIn, out);
@@ -69,6 +76,10 @@ final class StandIns {
         long now = context.clock().nowNanos();
         if (rules.hintWindowNanos() > 0
                 && replica.hasHintBefore(home, now - rules.hintWindowNanos())) {
+            out.refuses(
+                    context.self(),
+                    to -> to.value("it had stopped keeping hints for " + home + ", after "
+                            + SimTime.length(rules.hintWindowNanos())));
             return; // away for too long: only a repair brings this replica up to date
         }
         replica.keepHint(new Replica.Hint(home, round.key(), cell, now), out);

@@ -130,6 +130,7 @@ final class Commands {
             LogEntry next = server.log.get(replica.applied().position() + 1);
             long aheadNanos = server.settings.commitWait() ? aheadNanos(next.version()) : 0;
             if (aheadNanos > 0) {
+                server.reasons.waitsForTime(next, out);
                 out.setTimer(TimeIsPast.ONLY, aheadNanos);
                 return;
             }

@@ -46,6 +46,7 @@ final class CopyReads {
         } else {
             waiting.removeIf(older -> older.client().equals(request.client()));
             waiting.add(request);
+            server.reasons.waitsToCatchUp(request, out);
             out.setTimer(
                     new StopWaiting(request.client(), request.serial(), request.attempt()),
                     server.settings.sessionWaitNanos());
@@ -125,6 +126,7 @@ final class CopyReads {
         } else if (server.role() instanceof Leader leader) {
             reads.onStrongRead(leader, request, out);
         } else {
+            server.reasons.refusesOldCopy(request, out);
             reads.behind(request, server.replica.applied(), out);
         }
     }
@@ -136,6 +138,7 @@ final class CopyReads {
         if (state == null
                 || nowNanos - state.closedNanos() > server.settings.maxStalenessNanos()
                 || state.applied().compareTo(request.atLeast()) < 0) {
+            server.reasons.refusesOldCopy(request, out);
             reads.behind(request, server.replica.applied(), out);
             return;
         }

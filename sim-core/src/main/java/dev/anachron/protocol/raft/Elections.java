@@ -23,12 +23,14 @@ import java.util.List;
 final class Elections {
     private final Server server;
     private final Rules rules;
+    private final transient Reasons reasons;
     private final Replication replication;
     private final Broadcasts broadcasts;
 
     Elections(Server server, Replication replication, Broadcasts broadcasts) {
         this.server = server;
         this.rules = server.rules;
+        this.reasons = server.reasons;
         this.broadcasts = broadcasts;
         this.replication = replication;
     }
@@ -38,6 +40,7 @@ final class Elections {
     /** Figure 2, RequestVote RPC. */
     void onRequestVote(NodeId candidate, RequestVote ask, Outbox out) {
         if (server.isLoyal() && !ask.transfer()) {
+            reasons.ignoresCandidate(candidate, out);
             return; // it ignores even the term (section 6, end; dissertation, section 6.4.1)
         }
         server.observeTerm(ask.term(), out);
@@ -49,6 +52,8 @@ final class Elections {
         if (granted) {
             server.voteFor(candidate);
             out.note(new Fact.Voted(candidate, "term", server.currentTerm()));
+        } else {
+            reasons.refusesVote(candidate, ask, out);
         }
         if (rules.restartsTimer(granted)) {
             server.resetElectionTimer(out);
@@ -62,6 +67,7 @@ final class Elections {
      */
     void onPreVote(NodeId candidate, PreVote ask, Outbox out) {
         if (!rules.answersPreVote(ask.term(), server.currentTerm())) {
+            reasons.ignoresPreVote(candidate, out);
             return;
         }
         boolean remembersLeader =
@@ -69,7 +75,10 @@ final class Elections {
         boolean granted = ask.term() > server.currentTerm()
                 && server.log.isNoNewerThan(ask.last())
                 && !rules.refusesForLeader(server.knowsLeader(), remembersLeader);
-        if (granted && rules.preVoteRestartsTimer()) {
+        if (!granted) {
+            reasons.refusesPreVote(candidate, ask, out);
+        } else if (rules.preVoteRestartsTimer()) {
+            reasons.restartsTimerWithoutVote(candidate, out);
             server.resetElectionTimer(out);
         }
         long term = granted
@@ -85,6 +94,7 @@ final class Elections {
             return;
         }
         if (!server.mayStand()) {
+            reasons.mayNotStand(out);
             server.resetElectionTimer(out);
         } else if (server.settings.preVote()) {
             becomePreCandidate(out);
@@ -112,6 +122,8 @@ final class Elections {
         }
         if (isMajority(candidate.grants())) {
             becomeCandidate(false, out);
+        } else {
+            reasons.waitsForPreVotes(out);
         }
     }
 
@@ -119,6 +131,8 @@ final class Elections {
         if (!reply.granted()) {
             if (rules.learnsFromRefusal()) {
                 server.observeTerm(reply.term(), out);
+            } else {
+                reasons.keepsTerm(voter, reply.term(), out);
             }
         } else if (server.role() instanceof PreCandidate candidate
                 && reply.term() == server.currentTerm() + 1) {
@@ -139,6 +153,7 @@ final class Elections {
             out.send(peer, new RequestVote(server.currentTerm(), server.log.last(), transfer));
         }
         becomeLeaderIfElected(candidate, out);
+        reasons.waitsForVotes(out);
     }
 
     void onVoteReply(NodeId voter, VoteReply reply, Outbox out) {
@@ -164,6 +179,7 @@ final class Elections {
         long term = server.currentTerm();
         Leader leader = new Leader(term, server);
         server.become(leader, out);
+        reasons.knowsLeader();
         out.cancelTimer(ElectionTimeout.ONLY);
         out.setTimer(new Heartbeat(term), server.settings.heartbeatNanos());
         if (server.settings.separateHeartbeats()) {
@@ -192,6 +208,7 @@ final class Elections {
         leader.ticks = 0;
         long acknowledged = leader.rounds.acknowledged();
         if (acknowledged == leader.checkedRound) {
+            reasons.stepsDown(out);
             server.becomeFollower(null, out);
         } else {
             leader.checkedRound = acknowledged;

@@ -36,6 +36,8 @@ final class Heartbeats {
         if (heartbeat.term() == server.currentTerm() && !(server.role() instanceof Leader)) {
             server.hearLeader(leader, out);
             out.send(leader, new HeartbeatReply(heartbeat.term(), heartbeat.round()));
+        } else if (heartbeat.term() < server.currentTerm()) {
+            server.reasons.refusesOldLeader(leader, out);
         }
     }
 

@@ -247,6 +247,14 @@ final class Leader implements Role {
         return true;
     }
 
+    /** The index of the entry for which this request waits; 0 if it does not wait. */
+    long awaitedIndex(Request request) {
+        Waiting client = waiting.get(request.client());
+        return client != null && client.request != null && request.repeats(client.request)
+                ? client.index
+                : 0;
+    }
+
     /** Removes and returns the request with this entry, if its client still waits. */
     @Nullable
     Request takeWaiting(NodeId clientId, long index) {

@@ -47,13 +47,19 @@ final class Leaseholder {
         } else if (server.replica.applied().position()
                 >= Math.min(lastAtStart, server.log.lastIndex())) {
             reads.answer(request, new ReadBasis.Leaseholder(), out);
+        } else {
+            server.reasons.refusesAfterRestart(request, out);
         }
         return true;
     }
 
     private void propose(Request request, Outbox out) {
+        if (commands.isExecuted(request, out)) {
+            return;
+        }
+        server.reasons.waitsForProposal(request, out);
         NodeId leader = server.leader();
-        if (!commands.isExecuted(request, out) && leader != null) {
+        if (leader != null) {
             commands.answerWhenExecuted(request);
             out.send(leader, request.by(server.self()));
         }

@@ -69,6 +69,9 @@ final class QuorumReads {
         if (server.isMemberItself()) {
             onTellCopy(server.self(), own(ticket, key), out);
         }
+        if (asking.containsKey(request.client())) {
+            server.reasons.waitsForCopies(request, out);
+        }
     }
 
     void onAskCopy(NodeId from, AskCopy ask, Outbox out) {

@@ -171,13 +171,21 @@ final class RaftNode implements Node {
         } else if (read && server.settings.reads() != ReadMode.LOG) {
             reads.onStrongRead(leader, request, out);
         } else if (leader.transferee != null) {
+            server.reasons.handsOver(request, leader.transferee, out);
             out.reply(
                     request,
                     new Response.Redirect(request.serial(), request.attempt(), leader.transferee));
-        } else if (commands.onCommand(leader, request, out)) {
+        } else {
+            onCommand(leader, request, out);
+        }
+    }
+
+    private void onCommand(Leader leader, Request request, Outbox out) {
+        if (commands.onCommand(leader, request, out)) {
             broadcasts.broadcast(leader, out);
             replication.advanceCommit(leader, out);
         }
+        server.reasons.waitsForCommit(leader, request, out);
     }
 
     @Override

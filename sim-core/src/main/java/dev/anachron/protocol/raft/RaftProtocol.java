@@ -11,6 +11,7 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.spi.Timer;
 
 import java.util.Arrays;
 import java.util.List;
@@ -169,6 +170,20 @@ public final class RaftProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(RaftMessage.class, CopyMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(
+                RaftTimer.ElectionTimeout.class,
+                RaftTimer.Heartbeat.class,
+                RaftTimer.SendHeartbeat.class,
+                RaftTimer.CheckQuorum.class,
+                RaftTimer.GiveUpTransfer.class,
+                RaftTimer.WriteBehind.class,
+                RaftTimer.StopWaiting.class,
+                RaftTimer.TimeIsPast.class,
+                RaftTimer.AnswerReads.class);
     }
 
     /** A majority has every strong write, so there is no level between strong and eventual for writes. */

@@ -51,6 +51,7 @@ final class Reads {
         broadcasts.broadcast(leader, out);
         leader.reads.confirm(request, leader.rounds.latest(), server.commitIndex());
         answerConfirmed(out);
+        server.reasons.waitsForConfirmation(leader, request, out);
     }
 
     /** Answers the reads whose round a majority has acknowledged by now. */
@@ -83,7 +84,10 @@ final class Reads {
         boolean opened = leader.reads.addToBatch(request, server.leaseNowNanos());
         if (server.settings.readBatchNanos() == 0) {
             answerBatch(leader, out);
-        } else if (opened) {
+            return;
+        }
+        server.reasons.waitsForBatch(request, out);
+        if (opened) {
             out.setTimer(new AnswerReads(server.currentTerm()), server.settings.readBatchNanos());
         }
     }

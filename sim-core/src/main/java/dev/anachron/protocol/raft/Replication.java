@@ -26,12 +26,14 @@ final class Replication {
     boolean onAppendEntries(NodeId leader, AppendEntries append, Outbox out) {
         server.observeTerm(append.term(), out);
         if (rules.isStale(append, server.currentTerm())) { // 1.
+            server.reasons.refusesOldLeader(leader, out);
             long previous = append.previous().position();
             refuse(leader, previous, rules.refusedRound(append), out);
             return false;
         }
         server.hearLeader(leader, out);
         if (!rules.matches(server.log, append.previous())) { // 2.
+            server.reasons.refusesEntries(leader, append.previous(), out);
             server.onMismatch(append.previous(), out);
             long retryFrom = server.log.retryFrom(append.previous().position());
             refuse(leader, retryFrom, append.round(), out);

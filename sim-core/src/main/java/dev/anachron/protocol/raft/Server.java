@@ -29,6 +29,7 @@ final class Server {
     final NodeContext context;
     final RaftSettings settings;
     final Rules rules;
+    final transient Reasons reasons = new Reasons(this);
     private final List<NodeId> firstMembers;
 
     // Persistent state on all servers
@@ -95,7 +96,7 @@ final class Server {
             }
             keepLoyal(); // it may have heard a leader right before it went down
         }
-        out.note(new Fact.Role(role.text(), currentTerm));
+        noteRole(out);
         resetElectionTimer(out);
     }
 
@@ -167,7 +168,12 @@ final class Server {
 
     void become(Role next, Outbox out) {
         role = next;
-        out.note(new Fact.Role(role.text(), currentTerm));
+        noteRole(out);
+    }
+
+    private void noteRole(Outbox out) {
+        boolean stands = role instanceof Role.PreCandidate || role instanceof Role.Candidate;
+        out.note(new Fact.Role(role.text(), "term", currentTerm, role instanceof Leader, stands));
     }
 
     void becomeFollower(@Nullable NodeId leader, Outbox out) {
@@ -182,6 +188,7 @@ final class Server {
 
     /** There is a leader in this term, and it is not this server (section 5.2). */
     void hearLeader(NodeId leader, Outbox out) {
+        reasons.knowsLeader();
         if (!(role instanceof Follower follower)) {
             becomeFollower(leader, out);
         } else if (!leader.equals(follower.leader())) {
@@ -229,6 +236,7 @@ final class Server {
 
     /** Only a leader serves commands and strong reads (section 8). */
     void redirect(Request request, Outbox out) {
+        reasons.redirects(request, out);
         NodeId holder = leaseholder();
         NodeId leader = holder != null ? holder : leader();
         out.reply(request, new Response.Redirect(request.serial(), request.attempt(), leader));

@@ -40,6 +40,7 @@ final class Snapshots {
         long term = server.currentTerm();
         long last = install.snapshot().last().position();
         if (install.term() < term) { // 1.
+            server.reasons.refusesOldLeader(leader, out);
             out.send(leader, new AppendReply(term, false, last, AppendReply.NO_ROUND));
             return;
         }

@@ -40,6 +40,7 @@ final class Coordinator {
     private final LocalClock clock;
     private final Shares shares;
     private final Rules rules;
+    private final transient Reasons reasons;
     private final Participant here;
     private final Oracle oracle;
     private final Register register;
@@ -101,6 +102,7 @@ final class Coordinator {
         this.shares = shares;
         this.rules = rules;
         this.here = here;
+        this.reasons = here.reasons;
         this.oracle = oracle;
         this.wire = wire;
         this.statementNanos = Math.max(1, context.settings().duration("statement"));
@@ -123,8 +125,10 @@ final class Coordinator {
             if (current.ticket.serial() == request.serial()) {
                 current.request =
                         request; // it is under way, and the answer will go to this attempt
+                reasons.waitsForOthers(current, out);
             }
         } else if (isOpen(request) || (current != null && current.proposes)) {
+            reasons.refusesWhileOpen(request.client(), out);
             refuse(request, new Reason.Forgotten(), out);
         } else if (!wasRefused(request)) {
             if (current != null) {
@@ -166,6 +170,7 @@ final class Coordinator {
             next(one, out);
         } else {
             out.setTimer(new TooLate(one.ticket), patienceNanos);
+            reasons.waitsForTimestamp(one, out);
             wire.send(oracle.node(), new GetTime(one.ticket, false), out);
         }
     }
@@ -223,6 +228,14 @@ final class Coordinator {
                             statement),
                     out);
         }
+        waitsForOthers(one, out);
+    }
+
+    /** Its own participant answers at once, which may have ended the transaction. */
+    private void waitsForOthers(Running one, Outbox out) {
+        if (find(one.ticket) != null) {
+            reasons.waitsForOthers(one, out);
+        }
     }
 
     void onExecuted(NodeId from, Executed executed, Outbox out) {
@@ -250,6 +263,7 @@ final class Coordinator {
         }
         Reason against = one.participants.isEmpty() ? null : here.against(one.ticket);
         if (against != null) {
+            reasons.aborts(one, against, out);
             abort(one, against, out);
             return;
         }
@@ -269,6 +283,7 @@ final class Coordinator {
             Branch.Id branch = Objects.requireNonNull(one.branches.get(participant));
             wire.send(participant, new Prepare(one.ticket, branch, current), out);
         }
+        waitsForOthers(one, out);
     }
 
     void onPrepared(NodeId from, Prepared vote, Outbox out) {
@@ -287,12 +302,14 @@ final class Coordinator {
         if (one.writers.isEmpty() || !rules.snapshots()) {
             commit(one, 0, out);
         } else if (rules.waitsForClocks()) {
+            reasons.waitsForClocks(one, out);
             long time = oracle.next(one.after, out);
             out.cancelTimer(new TooLate(one.ticket));
             out.setTimer(new TimeIsPast(one.ticket, time), Math.max(1, oracle.untilPast(time)));
         } else if (oracle.isHere()) {
             commit(one, oracle.next(one.after, out), out);
         } else {
+            reasons.waitsForTimestamp(one, out);
             wire.send(oracle.node(), new GetTime(one.ticket, true), out);
         }
     }
@@ -306,6 +323,7 @@ final class Coordinator {
             out.save(new Proposed(one.ticket, done(one)));
             out.setTimer(new TooLate(one.ticket), patienceNanos);
             register.propose(one.ticket, new Outcome(true, time), out);
+            waitsForOthers(one, out);
             return;
         }
         if (!writers.isEmpty()) {
@@ -330,6 +348,7 @@ final class Coordinator {
         if (one != null && outcome.commits()) {
             answer(one, out);
         } else if (one != null) {
+            reasons.abortsByMajority(one, out);
             abort(one, new Reason.Late(), out);
         } else if (answer != null && outcome.commits()) {
             answers.put(ticket.client(), answer);
@@ -375,6 +394,7 @@ final class Coordinator {
     void onStopped(Ticket ticket, Reason why, Outbox out) {
         Running one = find(ticket);
         if (one != null && !one.proposes) {
+            reasons.aborts(one, why, out);
             abort(one, why, out);
         }
     }
@@ -425,8 +445,9 @@ final class Coordinator {
             Running one = find(late.ticket());
             if (proposed.containsKey(late.ticket()) || (one != null && one.proposes)) {
                 findOut(late.ticket(), out);
-            } else {
-                onStopped(late.ticket(), new Reason.Late(), out);
+            } else if (one != null) {
+                reasons.abortsLate(one, out);
+                abort(one, new Reason.Late(), out);
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.anachron.protocol.transactions;
 
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Durable;
 import dev.anachron.spi.Fact;
@@ -7,20 +8,24 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The effects of a leader's step. They wait until a majority has the records of the step and of all earlier ones. */
 final class Held implements Outbox {
     private final Sender sender;
     private final Outbox now;
+    private final transient Leaders leaders;
     private final List<Durable> records = new ArrayList<>();
     private final List<Consumer<Outbox>> effects = new ArrayList<>();
     private boolean binds;
     /** The place in the log that has to be committed. */
     long position;
+
+    /** The client of the last transaction about which it holds back a message, for stories. */
+    transient @Nullable NodeId client;
 
     /** Delivers messages to nodes, clients and shards. */
     interface Sender {
@@ -28,8 +33,9 @@ final class Held implements Outbox {
     }
 
     /** Effects of a step that sends with {@code now} what need not wait. */
-    Held(Sender sender, Outbox now) {
+    Held(Sender sender, Leaders leaders, Outbox now) {
         this.sender = sender;
+        this.leaders = leaders;
         this.now = now;
     }
 
@@ -55,6 +61,8 @@ final class Held implements Outbox {
             sender.send(to, message, now);
         } else {
             binds |= message instanceof TransactionMessage || message instanceof Response.Done;
+            client =
+                    message instanceof TransactionMessage known ? known.ticket().client() : to;
             effects.add(out -> sender.send(to, message, out));
         }
     }
@@ -72,6 +80,16 @@ final class Held implements Outbox {
     @Override
     public void save(Durable durable) {
         records.add(durable);
+    }
+
+    @Override
+    public void refuses(NodeId asker, Described why) {
+        now.refuses(leaders.speaker(asker), why);
+    }
+
+    @Override
+    public void waits(NodeId asker, Described what) {
+        now.waits(asker, what);
     }
 
     @Override

@@ -53,4 +53,10 @@ final class Leaders {
     void leads(NodeId node) {
         beliefs.put(shards.of(node).name(), new Belief(node, -1));
     }
+
+    /** The node that last spoke for the shard with this name; any other party itself. */
+    NodeId speaker(NodeId party) {
+        Belief belief = beliefs.get(party.name());
+        return belief == null ? party : belief.leader;
+    }
 }

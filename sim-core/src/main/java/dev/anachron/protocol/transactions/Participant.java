@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** Keeps a node's objects, and executes the statements of transactions on them. */
 final class Participant {
     private final Rules rules;
+    final transient Reasons reasons;
     private final LocalClock clock;
     private final Wire wire;
     private final Inquirer inquirer;
@@ -76,10 +77,11 @@ final class Participant {
         }
     }
 
-    Participant(NodeContext context, Rules rules, Wire wire, Inquirer inquirer) {
+    Participant(NodeContext context, Rules rules, Reasons reasons, Wire wire, Inquirer inquirer) {
         this.clock = context.clock();
         this.inquirer = inquirer;
         this.rules = rules;
+        this.reasons = reasons;
         this.wire = wire;
         this.patienceNanos = context.settings().duration("lock-timeout");
         this.table = new Table(rules.initially());
@@ -92,7 +94,7 @@ final class Participant {
         Branch branch = branches.get(ask.ticket());
         if (ask.branch() != null
                 && (branch == null || !(branch.prepared || branch.id.equals(ask.branch())))) {
-            wire.send(coordinator, new Stopped(ask.ticket(), new Reason.Forgotten()), out);
+            refuse(coordinator, ask.ticket(), new Reason.Forgotten(), out);
             return;
         }
         if (branch == null) {
@@ -119,6 +121,7 @@ final class Participant {
         } else {
             String holder = locks.blockersOf(branch.ticket).first().text();
             note(branch.ticket, new Progress.Waits(lock.target(), holder), out);
+            reasons.waitsForLock(lock, this, out);
         }
     }
 
@@ -298,7 +301,7 @@ final class Participant {
         if (branch == null || against != null) {
             drop(ticket, out);
             Reason why = against == null ? new Reason.Forgotten() : against;
-            wire.send(coordinator, new Stopped(ticket, why), out);
+            refuse(coordinator, ticket, why, out);
             return;
         }
         out.cancelTimer(new Abandoned(ticket));
@@ -372,7 +375,12 @@ final class Participant {
 
     private void stop(Branch branch, Reason why, Outbox out) {
         drop(branch.ticket, out);
-        wire.send(branch.coordinator, new Stopped(branch.ticket, why), out);
+        refuse(branch.coordinator, branch.ticket, why, out);
+    }
+
+    private void refuse(NodeId coordinator, Ticket ticket, Reason why, Outbox out) {
+        reasons.stops(coordinator, why, out);
+        wire.send(coordinator, new Stopped(ticket, why), out);
     }
 
     private void drop(Ticket ticket, Outbox out) {
@@ -430,6 +438,7 @@ final class Participant {
         if (timer instanceof Undecided undecided) {
             Branch branch = branches.get(undecided.ticket());
             if (branch != null) {
+                reasons.waitsForDecision(branch, rules.replicates(), out);
                 inquirer.ask(branch, out);
                 out.setTimer(timer, patienceNanos);
             }
@@ -437,6 +446,7 @@ final class Participant {
             // A replicated shard cancels this timer only when a majority has the vote.
             Branch branch = branches.get(abandoned.ticket());
             if (branch != null && !branch.prepared) {
+                reasons.abandons(branch, out);
                 drop(abandoned.ticket(), out);
             }
         }

@@ -117,6 +117,8 @@ final class Register {
             Vote now = new Vote(ask.ballot(), vote.ballot, vote.outcome);
             save(ask.ticket(), now, out);
             wire.send(from, new Promise(ask.ticket(), ask.ballot(), now.ballot, now.outcome), out);
+        } else if (ask.ballot() < vote.promised) {
+            refuse(from, out);
         }
     }
 
@@ -128,6 +130,14 @@ final class Register {
                     new Vote(accept.ballot(), accept.ballot(), accept.outcome()),
                     out);
             wire.send(from, new Accepted(accept.ticket(), accept.ballot()), out);
+        } else {
+            refuse(from, out);
+        }
+    }
+
+    private void refuse(NodeId proposer, Outbox out) {
+        if (!proposer.equals(context.self())) {
+            out.refuses(proposer, to -> to.word("it had promised a higher ballot"));
         }
     }
 

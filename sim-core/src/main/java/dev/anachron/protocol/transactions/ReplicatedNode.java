@@ -82,6 +82,7 @@ final class ReplicatedNode implements Node {
             }
         } else if (message instanceof TransactionMessage known) {
             if (database == null) {
+                out.refuses(from, to -> to.word("it was not serving as the leader of its shard"));
                 out.send(from, new Returned(known, log.leader()));
             } else {
                 leaders.leads(from);
@@ -149,12 +150,15 @@ final class ReplicatedNode implements Node {
             return;
         }
         long before = held.isEmpty() ? committed : held.getLast().position;
-        Held effects = new Held(this::send, out);
+        Held effects = new Held(this::send, leaders, out);
         effects.position = Long.MAX_VALUE;
         held.add(effects);
         handler.accept(leading);
         effects.position = effects.needsMajority() ? log.append(effects.records(), out) : before;
         release(out);
+        if (effects.position > committed && effects.client != null) {
+            out.waits(effects.client, to -> to.word("a majority of its shard to store its log"));
+        }
     }
 
     private void committed(long position, List<Durable> more, Outbox out) {

@@ -2,6 +2,8 @@ package dev.anachron.protocol.transactions;
 
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
@@ -18,7 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A transaction at its coordinator, until the decision. */
-final class Running {
+final class Running implements Described {
     final Ticket ticket;
     final List<Statement> program;
     /** The participants that have done something for it. */
@@ -116,5 +118,18 @@ final class Running {
 
     Value.Actions result() {
         return new Value.Actions(actions);
+    }
+
+    /** Describes the other nodes for which it waits. */
+    @Override
+    public void describe(Description to) {
+        String nodes = NodeId.list(List.copyOf(awaited));
+        if (proposes) {
+            to.word("a majority to store its decision");
+        } else if (prepares) {
+            to.value(nodes).word("to vote on the commit");
+        } else {
+            to.value(nodes).word("to execute a statement");
+        }
     }
 }

@@ -12,6 +12,7 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.ReplicatedLog;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Timer;
 
 import java.util.Comparator;
 import java.util.List;
@@ -58,6 +59,11 @@ record ShardedTransactions(
         return Stream.concat(single.messages().stream(), logMessages.stream())
                 .<Class<? extends Message>>map(type -> type)
                 .toList();
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return single.timers();
     }
 
     /** A client brings a transaction to the leader of the shard that keeps its first object. */

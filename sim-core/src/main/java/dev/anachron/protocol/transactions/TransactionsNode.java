@@ -51,7 +51,8 @@ final class TransactionsNode implements Node {
         this.nodes = context.nodes();
         this.restarted = !context.saved().isEmpty();
         this.register = new Register(context, this::send, this::decided);
-        this.participant = new Participant(context, rules, this::send, this::inquire);
+        Reasons reasons = new Reasons(context, oracle);
+        this.participant = new Participant(context, rules, reasons, this::send, this::inquire);
         this.coordinator =
                 new Coordinator(context, shares, rules, participant, oracle, register, this::send);
         for (Durable saved : context.saved()) {

@@ -15,6 +15,7 @@ import dev.anachron.spi.ReplicatedLog;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
+import dev.anachron.spi.Timer;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -118,6 +119,16 @@ public final class TransactionsProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(TransactionMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(
+                Coordinator.NextStatement.class,
+                Coordinator.TimeIsPast.class,
+                Coordinator.TooLate.class,
+                Participant.Undecided.class,
+                Participant.Abandoned.class);
     }
 
     /** A client brings a transaction to the node that keeps its first object, which coordinates it. */

@@ -119,6 +119,7 @@ final class Broadcast {
         }
         long sinceNanos = peer.nowNanos() - peer.settings.syncLimitNanos();
         if (1 + leading.heardSince(sinceNanos) < peer.context.majority()) {
+            peer.reasons.stepsDown(out);
             peer.look(out);
             return;
         }
@@ -136,6 +137,7 @@ final class Broadcast {
     void onPropose(NodeId from, Propose message, Outbox out) {
         Transaction transaction = message.transaction();
         if (!peer.follows(from, transaction.zxid().epoch())) {
+            peer.reasons.refusesToFollow(from, transaction.zxid().epoch(), out);
             return;
         }
         if (transaction.zxid().equals(next())) {
@@ -157,6 +159,8 @@ final class Broadcast {
             if (acknowledge(from, message.last(), out)) {
                 deliver(from, message.committed(), out);
             }
+        } else {
+            peer.reasons.refusesToFollow(from, message.epoch(), out);
         }
     }
 
@@ -172,6 +176,7 @@ final class Broadcast {
     private boolean hasAll(NodeId leader, Zxid upTo, Outbox out) {
         boolean gap = upTo.isAfter(peer.history.last());
         if (gap) {
+            peer.reasons.refusesGap(leader, out);
             peer.connect(leader, out);
         }
         return !gap;

@@ -35,6 +35,7 @@ final class Discovery {
             } else {
                 synchronization.skip(leading, out);
             }
+            peer.reasons.waitsForFollowers(leading, out);
         } else {
             peer.become(new Following(leader, Phase.DISCOVERY), out);
             peer.setGiveUpTimer(out);
@@ -53,6 +54,7 @@ final class Discovery {
     /** Step f.1.2. */
     void onNewEpoch(NodeId from, NewEpoch message, Outbox out) {
         if (!(peer.role() instanceof Following following) || !following.leader().equals(from)) {
+            peer.reasons.refusesToFollow(from, message.epoch(), out);
             return;
         }
         boolean promise = message.epoch() > peer.acceptedEpoch();
@@ -60,6 +62,7 @@ final class Discovery {
             peer.acceptEpoch(message.epoch(), out);
             out.note(new Fact.Voted(from, "epoch", message.epoch()));
         } else if (message.epoch() < peer.acceptedEpoch()) {
+            peer.reasons.refusesOldEpoch(from, out);
             peer.look(out);
             return;
         }
@@ -78,6 +81,7 @@ final class Discovery {
      */
     void onCurrentEpoch(NodeId from, CurrentEpoch message, Outbox out) {
         if (!(peer.role() instanceof Leading leading)) {
+            peer.reasons.refusesToLead(from, out);
             return;
         }
         leading.followers.remove(from);
@@ -85,6 +89,7 @@ final class Discovery {
         if (leading.epoch == 0) {
             proposeEpoch(leading, out);
         } else if (message.accepted() > leading.epoch) {
+            peer.reasons.yieldsToEpoch(from, out);
             peer.look(out);
         } else {
             out.send(from, new NewEpoch(leading.epoch));
@@ -111,6 +116,7 @@ final class Discovery {
         boolean later = message.current() > peer.currentEpoch()
                 || (message.current() == peer.currentEpoch() && last.isAfter(peer.history.last()));
         if (later) {
+            peer.reasons.yieldsToHistory(from, out);
             peer.look(out);
             return;
         }

@@ -52,6 +52,7 @@ final class Election {
 
     private void onVote(Looking looking, NodeId from, Notification message, Outbox out) {
         if (message.round() < peer.round()) {
+            peer.reasons.refusesOldRound(from, out);
             out.send(from, peer.notification());
             return;
         }
@@ -89,7 +90,8 @@ final class Election {
         if (peer.role() instanceof Looking looking) {
             count(looking, out);
         }
-        if (peer.role() instanceof Looking) {
+        if (peer.role() instanceof Looking looking) {
+            peer.reasons.waitsForVotes(looking, out);
             peer.askForVotes(out);
         }
     }

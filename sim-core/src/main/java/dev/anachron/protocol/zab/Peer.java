@@ -28,6 +28,7 @@ final class Peer {
     final NodeContext context;
     final ZabSettings settings;
     final Rules rules;
+    final transient Reasons reasons = new Reasons(this);
     final History history = new History();
 
     private final List<Transaction> unsaved = new ArrayList<>();
@@ -106,7 +107,8 @@ final class Peer {
 
     void become(Role next, Outbox out) {
         role = next;
-        out.note(new Fact.Role(role.text(), "epoch", currentEpoch));
+        boolean leads = role instanceof Leading && isServing();
+        out.note(new Fact.Role(role.text(), "epoch", currentEpoch, leads, role instanceof Looking));
     }
 
     /** Changes the state of its role. */
@@ -127,6 +129,7 @@ final class Peer {
     void connect(NodeId leader, Outbox out) {
         role = new Following(leader, Phase.DISCOVERY);
         out.send(leader, new CurrentEpoch(acceptedEpoch));
+        reasons.waitsForLeader(leader, out);
         out.setTimer(Reconnect.ONLY, settings.heartbeatNanos());
     }
 

@@ -66,11 +66,13 @@ final class Requests {
             sessions.hear(znode.session());
             boolean opens = znode.verb() == ZnodeRequest.Verb.OPEN;
             if (!opens && !sessions.isConnected(request.client(), znode.session())) {
+                peer.reasons.refusesUnconnected(request.client(), out);
                 out.send(request.client(), new SessionMessage.Closed(znode.session()));
                 return;
             }
         }
         if (!peer.isServing()) {
+            peer.reasons.refusesToServe(request.client(), out);
             out.reply(request, new Response.Busy(request.serial(), request.attempt(), NO_LEADER));
         } else if (read && request.level().equals(ConsistencyLevel.SESSION)) {
             onRead(request, out);
@@ -97,17 +99,22 @@ final class Requests {
     private void handToLeader(Request request, Outbox out) {
         if (peer.role() instanceof Leading leading) {
             broadcast.propose(leading, request, out);
+            peer.reasons.waitsForCommit(request, out);
         } else if (peer.role() instanceof Following following) {
             out.send(following.leader(), new Forward(request));
+            peer.reasons.waitsForForwarded(request, out);
         }
     }
 
-    void onForward(Forward message, Outbox out) {
+    void onForward(NodeId from, Forward message, Outbox out) {
         Request request = message.request();
         SessionStore.Session session = peer.state().session(request.client());
         boolean done = session != null && request.serial() <= session.serial();
         if (!done && peer.isServing() && peer.role() instanceof Leading leading) {
             broadcast.propose(leading, request, out);
+            peer.reasons.waitsForCommit(request, out);
+        } else if (!done) {
+            peer.reasons.refusesToLead(from, out);
         }
     }
 
@@ -127,8 +134,10 @@ final class Requests {
         if (peer.role() instanceof Following following) {
             syncing.put(request.client(), request);
             out.send(following.leader(), new Sync(request.client(), request.serial()));
+            peer.reasons.waitsForForwarded(request, out);
         } else {
             synced.put(request.client(), new Read(request, peer.history.last()));
+            peer.reasons.waitsForEarlierCommits(request, out);
         }
     }
 
@@ -136,6 +145,8 @@ final class Requests {
     void onSync(NodeId from, Sync message, Outbox out) {
         if (peer.isServing() && peer.role() instanceof Leading) {
             out.send(from, new Synced(message.client(), message.serial(), peer.history.last()));
+        } else {
+            peer.reasons.refusesToLead(from, out);
         }
     }
 

@@ -88,6 +88,7 @@ final class Sessions {
             if (connection != null && connection.session.equals(alive.session())) {
                 out.send(from, new Heard(alive.session(), connection.told));
             } else {
+                peer.reasons.refusesUnconnected(from, out);
                 out.send(from, new Closed(alive.session()));
             }
         }
@@ -99,8 +100,10 @@ final class Sessions {
         boolean behind = peer.rules.comparesWhatClientsHaveSeen()
                 && connect.seen().position() > peer.state().applied().position();
         if (!peer.isServing() || behind) {
+            peer.reasons.refusesToServe(client, out);
             out.send(client, new Closed(session));
         } else if (!znodes().isOpen(session)) {
+            peer.reasons.refusesExpired(client, out);
             out.send(client, new Expired(session));
         } else {
             Connection connection = new Connection(session, connect.watches());
@@ -212,7 +215,7 @@ final class Sessions {
 
     void onHeardOf(HeardOf message) {
         if (peer.role() instanceof Leading) {
-            message.sessions().forEach(session -> heardNanos.put(session, peer.nowNanos()));
+            message.liveSessions().forEach(session -> heardNanos.put(session, peer.nowNanos()));
         }
     }
 

@@ -25,6 +25,7 @@ final class Synchronization {
             peer.enterEpoch(leading.epoch, out);
             leading.lasts.keySet().forEach(follower -> send(leading, follower, out));
             broadcast.beginIfAcknowledged(leading, out);
+            peer.reasons.waitsForFollowers(leading, out);
         }
     }
 
@@ -55,6 +56,7 @@ final class Synchronization {
                 && following.leader().equals(from)
                 && message.epoch() >= peer.acceptedEpoch();
         if (!current) {
+            peer.reasons.refusesToFollow(from, message.epoch(), out);
             return;
         }
         if (message.epoch() > peer.currentEpoch()) {

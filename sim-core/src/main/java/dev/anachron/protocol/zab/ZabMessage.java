@@ -189,15 +189,15 @@ sealed interface ZabMessage extends Message {
     }
 
     /** Follower to leader: the sessions of clients that I have heard since your last heartbeat. */
-    record HeardOf(List<String> sessions) implements ZabMessage {
+    record HeardOf(List<String> liveSessions) implements ZabMessage {
         public HeardOf {
-            sessions = List.copyOf(sessions);
+            liveSessions = List.copyOf(liveSessions);
         }
 
         @Override
         public void describe(Description to) {
             to.word("HeardOf");
-            sessions.forEach(to::value);
+            liveSessions.forEach(to::value);
         }
     }
 }

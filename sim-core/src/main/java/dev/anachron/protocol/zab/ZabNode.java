@@ -58,7 +58,7 @@ final class ZabNode implements Node {
         if (message instanceof Request request) {
             requests.onRequest(request, out);
         } else if (message instanceof Forward forward) {
-            requests.onForward(forward, out);
+            requests.onForward(from, forward, out);
         } else if (message instanceof Sync sync) {
             requests.onSync(from, sync, out);
         } else if (message instanceof Synced synced) {

@@ -11,6 +11,7 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.SessionMessage;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.spi.Timer;
 
 import java.util.Arrays;
 import java.util.List;
@@ -79,6 +80,16 @@ public final class ZabProtocol implements Protocol {
     @Override
     public List<Class<? extends Message>> messages() {
         return List.of(ZabMessage.class, SessionMessage.class);
+    }
+
+    @Override
+    public List<Class<? extends Timer>> timers() {
+        return List.of(
+                ZabTimer.CountVotes.class,
+                ZabTimer.Reconnect.class,
+                ZabTimer.GiveUp.class,
+                ZabTimer.WriteBehind.class,
+                ZabTimer.Heartbeat.class);
     }
 
     /** A read of the server's own state; {@code sync} and such a read; a read that is broadcast like a write. */

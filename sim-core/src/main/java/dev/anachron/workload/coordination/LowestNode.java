@@ -174,6 +174,9 @@ public final class LowestNode implements Recipe {
             hold(hands);
         } else if (asked.verb() == Verb.EXISTS && answer.equals(Value.of(false))) {
             list(hands); // it has gone since the list was made
+        } else if (asked.watch()) {
+            hands.waits(to -> to.value(
+                    "the deletion of /" + asked.key() + ", a node before its own that it watched"));
         }
     }
 

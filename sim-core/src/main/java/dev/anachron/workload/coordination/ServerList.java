@@ -1,6 +1,7 @@
 package dev.anachron.workload.coordination;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Value;
@@ -44,6 +45,12 @@ public final class ServerList implements Recipe {
     private final Set<WatchBug> bugs;
 
     private List<String> servers = List.of();
+    /** Every call waits for it, so it is made once. */
+    private final transient Described callee = to -> to.value(
+            servers.isEmpty()
+                    ? "a server to appear in its copy of the list /" + Registration.PARENT
+                    : "an answer from " + servers.get(0) + ", the first server in its list");
+
     private boolean calling;
     private long calls;
 
@@ -106,6 +113,7 @@ public final class ServerList implements Recipe {
         if (!servers.isEmpty()) {
             hands.call(new NodeId(servers.get(0)), calls);
         }
+        hands.waits(callee);
         hands.work(patienceNanos);
     }
 

@@ -93,6 +93,9 @@ public final class WatchedValue implements Recipe {
             value = answer;
             version = changed;
         }
+        if (asked.watch()) {
+            hands.waits(to -> to.word("a change of /" + CONFIG + ", which it watched"));
+        }
         if (!known) {
             known = true;
             hands.work(everyNanos);

@@ -149,17 +149,17 @@ class CoordinationChecksTest {
         assertThat(verdict(new SessionLifetime(), news)).returns(false, Verdict::tested);
     }
 
-    private record Said(String type, String about) implements Message {
+    private record Said(List<String> liveSessions) implements Message {
         @Override
         public void describe(Description to) {
-            to.value(type).value(about);
+            to.word("Said");
         }
     }
 
-    private static Delivered heard(long millis, String type, String about) {
+    private static Delivered heard(long millis, String... sessions) {
         long nanos = SimTime.millis(millis);
         return new Delivered(
-                nanos, nanos, 0, new NodeId("n2"), new NodeId("n1"), new Said(type, about));
+                nanos, nanos, 0, new NodeId("n2"), new NodeId("n1"), new Said(List.of(sessions)));
     }
 
     private static Verdict lifetime(long endMillis, TraceEvent before) {
@@ -175,12 +175,12 @@ class CoordinationChecksTest {
 
     @Test
     void aSessionEndsAfterAWholeTimeOutOfSilence() {
-        assertThat(lifetime(1500, heard(500, "HeardOf", "c1/1")).status()).isEqualTo(Status.VALID);
+        assertThat(lifetime(1500, heard(500, "c1/1")).status()).isEqualTo(Status.VALID);
     }
 
     @Test
     void notWhileItsClientIsHeard() {
-        assertThat(lifetime(1500, heard(600, "HeardOf", "c1/1")).reason())
+        assertThat(lifetime(1500, heard(600, "c1/1")).reason())
                 .startsWith(
                         "n1 ended the session of c1 at 1.500 s, only 900 ms after it had begun to lead");
     }
@@ -189,7 +189,7 @@ class CoordinationChecksTest {
     void aMessageOfTheClientItselfIsASignOfLife() {
         long nanos = SimTime.millis(600);
         Delivered ping = new Delivered(
-                nanos, nanos, 0, new NodeId("c1"), new NodeId("n1"), new Said("Ping", "c2/1"));
+                nanos, nanos, 0, new NodeId("c1"), new NodeId("n1"), new Said(List.of()));
         assertThat(lifetime(1500, ping).status()).isEqualTo(Status.INVALID);
         assertThat(lifetime(1600, ping).reason())
                 .isEqualTo("The one session ended after a whole time-out without a sign of life.");
@@ -207,8 +207,8 @@ class CoordinationChecksTest {
 
     @Test
     void aMessageAboutAnotherSessionIsNoSignOfLife() {
-        assertThat(lifetime(1500, heard(600, "HeardOf", "c2/1")).status()).isEqualTo(Status.VALID);
-        assertThat(lifetime(1500, heard(600, "HeardOf", "c1/2")).status()).isEqualTo(Status.VALID);
+        assertThat(lifetime(1500, heard(600, "c2/1")).status()).isEqualTo(Status.VALID);
+        assertThat(lifetime(1500, heard(600, "c1/2")).status()).isEqualTo(Status.VALID);
     }
 
     @Test

@@ -150,6 +150,8 @@ class InvariantsTest {
     })
     void someRolesAreCandidatesForLeadership(String role, boolean leads, boolean stands) {
         assertThat(Roles.stands(new Fact.Role(role, "ballot", 1, leads))).isEqualTo(stands);
+        assertThat(Roles.stands(new Fact.Role(role, "ballot", 1, leads, !stands)))
+                .isEqualTo(!stands);
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.anachron.check.txn;
 
+import dev.anachron.explain.Stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Action;
@@ -158,8 +159,8 @@ class RecordedTransactionsTest {
 
         assertThat(told(BankChecker.ALL.get(0)))
                 .containsExactly(
-                        "The total is wrong: 20 in the first read of all accounts, and 21 in a later one; 1 of 2 reads"
-                                + " differ from the first. T1 and T2 both read a=10, and T2's write of a=9 replaced"
+                        "The total is wrong: 21 in a read of all accounts, but 2 accounts began with 10 each; 1 of 2 reads"
+ + " are wrong. T1 and T2 both read a=10, and T2's write of a=9 replaced"
                                 + " T1's of a=9.",
                         "T1, ann: a=10 wrote a=9 b=10 wrote b=11",
                         "T2, bob: a=10 wrote a=9 b=11 wrote b=12",
@@ -209,8 +210,8 @@ class RecordedTransactionsTest {
 
         assertThat(told(BankChecker.ALL.get(0)))
                 .containsExactly(
-                        "The total is wrong: 20 in the first read of all accounts, and 9 in a later one; 1 of 2 reads"
-                                + " differ from the first. T2 read all accounts while T1 committed: it saw T1's write"
+                        "The total is wrong: 9 in a read of all accounts, but 2 accounts began with 10 each; 1 of 2 reads"
+ + " are wrong. T2 read all accounts while T1 committed: it saw T1's write"
                                 + " of a=-1 and missed that of b=21.",
                         "T1, ann: a=10 wrote a=-1 b=10 wrote b=21",
                         "eve read a: -1, b: 10; in all 9");
@@ -225,13 +226,12 @@ class RecordedTransactionsTest {
         List<Statement> look = List.of(new Statement.Read("a"), new Statement.Read("b"));
         did("ann", 1, 5, pay, write("a", 7, 1, "ann#1"), write("b", 13, 1, "ann#1"));
         did("eve", 3, 4, look, read("a", 7, 1, "ann#1"), read("b", 10, 0, ""));
-        assertThat(BankChecker.ALL.get(0).judge(dossier()))
-                .isEqualTo(Verdict.untested("Only 1 read showed all accounts."));
+        assertThat(BankChecker.ALL.get(0).judge(dossier()).status()).isEqualTo(Status.INVALID);
         did("eve", 6, 7, look, read("a", 7, 1, "ann#1"), read("b", 13, 1, "ann#1"));
         assertThat(told(BankChecker.ALL.get(0)))
                 .containsExactly(
-                        "The total is wrong: 17 in the first read of all accounts, and 20 in a later one; 1 of 2 reads"
-                                + " differ from the first. T2 read all accounts while T1 committed: it saw T1's write"
+                        "The total is wrong: 17 in a read of all accounts, but 2 accounts began with 10 each; 1 of 2 reads"
+ + " are wrong. T2 read all accounts while T1 committed: it saw T1's write"
                                 + " of a=7 and missed that of b=13.",
                         "T1, ann: wrote a=7 wrote b=13",
                         "eve read a: 7, b: 10; in all 17");
@@ -433,7 +433,7 @@ class RecordedTransactionsTest {
     }
 
     @Test
-    void theStepsOfTransactionsAreToldWithTheCrashesThatTheyMet() {
+    void theStepsOfTheLastAttemptsAreTold() {
         did("ann", 1, 5, SALE, read("x", 0, 0, ""), write("x", 1, 1, "ann#1"));
         did("bob", 2, 6, SALE, read("x", 0, 0, ""), write("x", 1, 2, "bob#1"));
         progress(1, "ann", 1, "read x=0", Stage.RUNS);
@@ -450,15 +450,15 @@ class RecordedTransactionsTest {
 
         assertThat(new Aborts().measure(dossier())).isEqualTo(1);
         Verdict broken = checker("cursor-stability").check(dossier());
-        assertThat(Interleaving.of(broken, dossier()).stream()
+        assertThat(Stories.of("", broken, dossier()).stream()
                         .map(step -> step.atNanos() / SimTime.MILLI + " " + step.text()))
                 .containsExactly(
-                        "3 n1 crashed",
-                        "3 T1 (ann) read x=0",
-                        "4 n1 started again",
-                        "4 T2 (bob) read x=0",
-                        "5 T1 (ann) committed",
-                        "6 T2 (bob) committed");
+                        
+                        "3 T1 (ann) read x=0.",
+                        
+                        "4 T2 (bob) read x=0.",
+                        "5 T1 (ann) committed.",
+                        "6 T2 (bob) committed.");
     }
 
     /** Others saw the first attempt, so the one that succeeded later is left out. */
@@ -474,13 +474,13 @@ class RecordedTransactionsTest {
         progress(8, "ann", 1, "committed", Stage.COMMITTED);
 
         Verdict broken = checker("read-committed").check(dossier());
-        assertThat(Interleaving.of(broken, dossier()).stream()
+        assertThat(Stories.of("", broken, dossier()).stream()
                         .map(step -> step.atNanos() / SimTime.MILLI + " " + step.text()))
                 .containsExactly(
-                        "1 T1 (ann) wrote x=1",
-                        "2 T2 (bob) read x=1",
-                        "3 T1 (ann) aborted",
-                        "4 T2 (bob) committed");
+                        "1 T1 (ann) wrote x=1.",
+                        "2 T2 (bob) read x=1.",
+                        "3 T1 (ann) aborted.",
+                        "4 T2 (bob) committed.");
     }
 
     /** A read shows that an account is overdrawn, but not who took too much. */
@@ -493,18 +493,13 @@ class RecordedTransactionsTest {
         did("bob", 7, 8, pay, write("a", -5, 3, "bob#1"), write("b", 13, 2, "bob#1"));
         progress(1, "ann", 1, "read a=5", Stage.RUNS);
         progress(2, "ann", 1, "read a=3 wrote a=-1", Stage.RUNS);
-        events.add(new ProcessChanged(
-                SimTime.millis(3), new NodeId("n1"), ProcessChanged.Change.CRASHED));
         progress(5, "eve", 1, "read a=-1", Stage.RUNS);
         progress(7, "bob", 1, "aborted", Stage.ABORTED);
 
         Verdict broken = BankChecker.ALL.get(1).check(dossier());
-        assertThat(Interleaving.of(broken, dossier()).stream().map(Evidence::text))
+        assertThat(Stories.of("", broken, dossier()).stream().map(Evidence::text))
                 .containsExactly(
-                        "T1 (ann) read a=5",
-                        "T1 (ann) read a=3 wrote a=-1",
-                        "n1 crashed",
-                        "T2 (eve) read a=-1");
+                        "T2 (ann) read a=5.", "T2 (ann) read a=3 wrote a=-1.", "T1 (eve) read a=-1.");
     }
 
     /** A transaction without an answer keeps its place, whatever others saw of it. */

@@ -1,0 +1,129 @@
+package dev.anachron.report;
+
+import dev.anachron.base.Described;
+import dev.anachron.base.Description;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Takes a description apart by the calls that made it. This also works for the objects of a stored
+ * trace, which have lost their classes.
+ */
+public final class DescriptionParts implements Description {
+    private final List<Described> parts = new ArrayList<>();
+
+    /** The number of a client's request: {@code c1#5}. */
+    public record Request(NodeId client, long serial) implements Described {
+        @Override
+        public void describe(Description to) {
+            to.operation(client, serial);
+        }
+    }
+
+    /** An object with a number: {@code x=5}. */
+    public record Assignment(String key, long number) implements Described {
+        @Override
+        public void describe(Description to) {
+            to.assign(key, number);
+        }
+    }
+
+    private DescriptionParts() {}
+
+    /** The parts in order. Those of a nested object take its place. */
+    public static List<Described> of(Described described) {
+        DescriptionParts description = new DescriptionParts();
+        described.describe(description);
+        return List.copyOf(description.parts);
+    }
+
+    /** The parts as one line. */
+    public static String text(List<Described> parts) {
+        Described all = to -> parts.forEach(part -> part.describe(to));
+        return all.text();
+    }
+
+    private Description add(Described part) {
+        parts.add(part);
+        return this;
+    }
+
+    @Override
+    public Description operation(NodeId client, long serial) {
+        return add(new Request(client, serial));
+    }
+
+    @Override
+    public Description assign(String key, long number) {
+        return add(new Assignment(key, number));
+    }
+
+    @Override
+    public Description value(Described other) {
+        other.describe(this);
+        return this;
+    }
+
+    @Override
+    public Description word(String word) {
+        return add(to -> to.word(word));
+    }
+
+    @Override
+    public Description value(long number) {
+        return add(to -> to.value(number));
+    }
+
+    @Override
+    public Description value(String text) {
+        return add(to -> to.value(text));
+    }
+
+    @Override
+    public Description value(Version version) {
+        return add(to -> to.value(version));
+    }
+
+    @Override
+    public Description put(String name, long number) {
+        return add(to -> to.put(name, number));
+    }
+
+    @Override
+    public Description put(String name, String text) {
+        return add(to -> to.put(name, text));
+    }
+
+    @Override
+    public Description put(String name, Version version) {
+        return add(to -> to.put(name, version));
+    }
+
+    @Override
+    public Description serial(long number) {
+        return add(to -> to.serial(number));
+    }
+
+    @Override
+    public Description assign(String key, long number, long other) {
+        return add(to -> to.assign(key, number, other));
+    }
+
+    @Override
+    public Description list(List<? extends Described> items) {
+        return add(to -> to.list(items));
+    }
+
+    @Override
+    public Description instant(long atNanos) {
+        return add(to -> to.instant(atNanos));
+    }
+
+    @Override
+    public Description span(long nanos) {
+        return add(to -> to.span(nanos));
+    }
+}

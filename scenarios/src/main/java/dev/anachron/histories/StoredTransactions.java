@@ -1,0 +1,96 @@
+package dev.anachron.histories;
+
+import dev.anachron.base.Statement;
+import dev.anachron.check.txn.Recorded;
+import dev.anachron.check.txn.Transactions;
+import dev.anachron.history.History;
+import dev.anachron.text.MalformedException;
+import dev.anachron.write.DamagedResultException;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Reads the transactions of a run back from its {@code history.jsonl}. */
+public final class StoredTransactions {
+    private static final String MARK = "\"f\":\"transaction\"";
+    /** The first line has the mark within this many bytes. */
+    private static final int BEGINNING = 4096;
+
+    /** A statement in the form of scenarios. Those that wait do not matter here. */
+    private static final Pattern STATEMENT = Pattern.compile(
+            "[\\[ ](?:(write|add|append) ([^= ]+)=(\\2(?=[+-]))?([+-]?\\d+)|read ([^ ,*\\]]++\\*?)"
+                    + "|only if sum ([<>])= (-?\\d+))");
+
+    private StoredTransactions() {}
+
+    /** Whether a file is the {@code history.jsonl} of a run with transactions. */
+    public static boolean are(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream in = Unpacked.of(new Rereadable(file))) {
+            String beginning = new String(in.readNBytes(BEGINNING), StandardCharsets.ISO_8859_1);
+            return beginning.startsWith("{\"id\":")
+                    && beginning.lines().findFirst().orElse("").contains(MARK);
+        } catch (IOException | MalformedException e) {
+            return false; // the reader of other formats reports the problem
+        }
+    }
+
+    /** Reads the file, which must be as the run wrote it. */
+    public static Transactions read(Path file) throws DamagedResultException {
+        JsonHistory history = JsonHistory.ofTransactions();
+        int number = 1;
+        try (BufferedReader in = new BufferedReader(
+                new InputStreamReader(Unpacked.of(new Rereadable(file)), StandardCharsets.UTF_8))) {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                history.take(line, number, false);
+                number++;
+            }
+        } catch (IOException | MalformedException | IllegalArgumentException e) {
+            throw new DamagedResultException(
+                    file + ":" + number
+                            + ": this is not a transaction as a run writes it; expected the file unchanged");
+        }
+        return Recorded.of(Recorded.resolved(new History(history.operations()), history.aborted()));
+    }
+
+    /** The statements in the argument of a transaction. */
+    static List<Statement> statements(String argument) {
+        return STATEMENT
+                .matcher(argument)
+                .results()
+                .map(StoredTransactions::statement)
+                .toList();
+    }
+
+    private static Statement statement(MatchResult text) {
+        if (text.group(5) != null) {
+            String target = text.group(5);
+            return target.endsWith("*")
+                    ? new Statement.ReadAll(target.substring(0, target.length() - 1))
+                    : new Statement.Read(target);
+        }
+        if (text.group(6) != null) {
+            return new Statement.OnlyIf(text.group(6).equals(">"), Long.parseLong(text.group(7)));
+        }
+        String key = text.group(2);
+        long number = Long.parseLong(text.group(4));
+        return switch (text.group(1)) {
+            case "add" -> new Statement.Add(key, number);
+            case "append" -> new Statement.Append(key, number);
+            default ->
+                text.group(3) == null
+                        ? new Statement.Write(key, number)
+                        : new Statement.Change(key, number);
+        };
+    }
+}

@@ -1,0 +1,88 @@
+package dev.anachron.audit;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.cli.Ran;
+import java.nio.file.Path;
+
+/** Small scenarios, with what their stories have to say and what they must not say. */
+class StoryCasesTest {
+    private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/stories");
+
+    @TempDir
+    private Path out;
+
+    @ParameterizedTest(name = "{0} {1}: {2}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        still-has-it            |   | n1 lost power. & its disk did not have write x=1 & no node has it          | still has it
+        forgot-not-concurrent   |   | When n1 started again, its disk did not have add likes=5.                  | each was answered
+        power-cut-told-as-crash |   | n1 lost power. & The disk of n1 did not have T1's write x=110.             | crashed
+        outage-sleeping-voter   |   | n3 refused the RequestVote of n2 (its own log was more up to date          | had no majority
+        story-no-clock          |   | The wall clock of q jumped back by 200 ms. & The cause is the clock fault  | not known
+        story-no-invalidate     |   | One Invalidate message from origin to near was lost in the partition.      | not known
+        names-swap              |   | T1 (c3) read a1=99. & T2 (c1) read a1=99.                                  | T1 (c1)
+        paused-nodes-hear       |   | went to n2 and n3, which were paused & The cause is the pause              | hearing
+        nemesis-raft            | 9 | went to n1 and n3, which were paused & The cause is the pause              | hearing
+        nemesis-raft            | 7 | n1 and n2 voted for it & were held back & The cause is the jam             | did not stand
+        paxos-minority          |   | 1.159 s  n3 became distinguished proposer & The cause is the loss of messages | no node led for 3
+        discovery               |   | went to s1, which was paused & 3.813 s  caller was told                    | told of none
+        2pc-powercut            |   | n2 lost power. & The disk of n2 did not have T1's write a1=89.             | dirty write
+        2pc-partition           |   | waited for n2 to execute a statement & The cause is the partition          | not known
+        cache-layers-stale      |   | why staleness.max is 4.18 s & Fetch messages from mid to origin were lost  | not known
+        watchers-down           |   | s1 and s2 paused. & ; Missed messages from s3 went to s1 and s2 | not known
+        nemesis-zab             | 7 | Messages from n1 and n2 were held back from here on. & the jam at 1.400 s  | not known
+        nemesis-quorum          | 8 | 3.030 s  2 Put messages from n1 to n2 and n3 were lost.                    | does not show why
+        nemesis-quorum          | 3 | So c1 got no answer                                                        | does not show why
+        nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why
+        """)
+    void aRun(String scenario, @Nullable String seed, String said, String unsaid) {
+        Ran ran = seed == null ? ran("run", scenario, "--no-report") : ran("run", scenario, "--no-report", "--seed", seed);
+
+        assertThat(ran.out()).contains(said.split(" & ")).doesNotContain(unsaid);
+    }
+
+    @Test
+    void aLeaderThatHasCrashedIsNoLeader() {
+        String told = ran("run", "outage-sleeping-voter", "--no-report", "--set", "faults.3={ at: 1100ms, crash: n1 }").out();
+
+        assertThat(told.substring(told.indexOf("n1 crashed."))).contains("No node led").doesNotContain("the leader");
+    }
+
+    @Test
+    void aStepIsToldOnce() {
+        assertThat(ran("run", "discovery", "--no-report").out()).containsOnlyOnce("s1 paused.");
+    }
+
+    @Test
+    void faultsOfWhichEachIsEnoughAreNotCalledNeeded() {
+        assertThat(Ran.of("blame", CASES.resolve("blame-either.yaml").toString()).out()).contains("one of    partition", "one of    loss").doesNotContain("    needed");
+    }
+
+    @Test
+    void shrinkingKeepsTheExpectationThatFailed() {
+        assertThat(ran("shrink", "cache-layers-stale", "--runs", "150").out()).contains("staleness.max", "partition");
+    }
+
+    @Test
+    void shrinkingDropsAQuestionThatNoLongerFits() throws IOException {
+        ran("shrink", "gossip-partition", "--runs", "100");
+
+        try (Stream<Path> files = Files.walk(out)) {
+            Path smallest = files.filter(file -> file.toString().endsWith(".yaml")).min(Comparator.comparingInt(Path::getNameCount)).orElseThrow();
+            assertThat(smallest).content().contains("cluster:").doesNotContain("Do all replicas agree");
+        }
+    }
+
+    private Ran ran(String command, String scenario, String... more) {
+        return Ran.of(Stream.concat(Stream.of(command, CASES.resolve(scenario + ".yaml").toString(), "--out", out.toString()), Stream.of(more)).toArray(String[]::new));
+    }
+}

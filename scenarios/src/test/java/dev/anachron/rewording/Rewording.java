@@ -1,0 +1,356 @@
+package dev.anachron.rewording;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.base.Description;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.spi.Durable;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import dev.anachron.spi.Timer;
+import dev.anachron.trace.Events;
+import dev.anachron.trace.FaultDescription;
+import dev.anachron.trace.States;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Saved;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Gives the labels of a run other words, and leaves its values as they are. Each letter becomes
+ * another one of the same width, so that texts need as much room in a picture as before.
+ */
+public record Rewording(Set<Label> labels) {
+    public static final Rewording ALL = new Rewording(EnumSet.allOf(Label.class));
+
+    /** Characters that {@link dev.anachron.render.TextWidth} takes to be equally wide. */
+    private static final List<String> EQUALLY_WIDE = List.of(
+            "abcdeghknopquvxyz", "ilj", "frts", "mw", "ABCDEFGHKLNOPQRSTUVXYZ", "MW", "|!", "⇹⇥");
+
+    /** The kinds of labels. */
+    public enum Label {
+        /** The descriptions and sentences of faults, and the causes of losses. */
+        FAULTS,
+        /** The types and words of the messages between nodes. */
+        MESSAGES,
+        /** The words of timers and of saved data. */
+        TIMERS,
+        /** The words for roles and epochs. */
+        ROLES,
+        /** The descriptions inside facts. */
+        FACTS
+    }
+
+    /** This rewording without one kind of labels. */
+    public Rewording except(Label label) {
+        Set<Label> others = EnumSet.copyOf(labels);
+        others.remove(label);
+        return new Rewording(others);
+    }
+
+    /** The same run in other words. */
+    public Run of(Run run) {
+        Trace trace = run.trace();
+        return new Run(
+                run.seed(),
+                run.simulatedNanos(),
+                run.events(),
+                run.history(),
+                new Trace(
+                        Events.of(trace.events().stream().map(this::event).toList()),
+                        trace.hash(),
+                        trace.shards(),
+                        trace.visibility(),
+                        trace.aftermath(),
+                        trace.reasons()),
+                run.messages(),
+                run.faults().stream().map(this::report).toList(),
+                run.draws(),
+                new States(
+                        run.states().changes().stream().map(this::state).toList(),
+                        run.states().leases()));
+    }
+
+    /** Other words for a label. */
+    public static String words(String label) {
+        char[] letters = label.toCharArray();
+        for (int i = 0; i < letters.length; i++) {
+            for (String alike : EQUALLY_WIDE) {
+                int place = alike.indexOf(label.charAt(i));
+                if (place >= 0) {
+                    letters[i] = alike.charAt((place + 1) % alike.length());
+                }
+            }
+        }
+        return new String(letters);
+    }
+
+    private String words(Label kind, String label) {
+        return labels.contains(kind) ? words(label) : label;
+    }
+
+    private FaultReport report(FaultReport old) {
+        return new FaultReport(
+                old.atNanos(),
+                old.untilNanos(),
+                words(Label.FAULTS, old.what()),
+                old.parties(),
+                old.nobody(),
+                old.effects(),
+                old.links(),
+                old.number(),
+                old.planned(),
+                old.type());
+    }
+
+    private States.Change state(States.Change old) {
+        String value = old.value();
+        return value != null && old.field().equals(States.ROLE)
+                ? new States.Change(
+                        old.atNanos(), old.node(), old.field(), words(Label.ROLES, value))
+                : old;
+    }
+
+    private TraceEvent event(TraceEvent event) {
+        long at = event.atNanos();
+        if (event instanceof Sent old) {
+            return new Sent(
+                    at, old.id(), old.from(), old.to(), message(old.message()), old.cause());
+        } else if (event instanceof Delivered old) {
+            return new Delivered(
+                    at,
+                    old.arrivedNanos(),
+                    old.id(),
+                    old.from(),
+                    old.to(),
+                    message(old.message()),
+                    old.number(),
+                    old.disturbance());
+        } else if (event instanceof Dropped old) {
+            return new Dropped(
+                    at,
+                    old.id(),
+                    old.from(),
+                    old.to(),
+                    message(old.message()),
+                    words(Label.FAULTS, old.why()),
+                    old.disturbance());
+        } else if (event instanceof TimerFired old && labels.contains(Label.TIMERS)) {
+            return new TimerFired(
+                    at,
+                    old.dueNanos(),
+                    old.node(),
+                    new OtherTimer(old.timer()),
+                    old.number(),
+                    old.cause());
+        } else if (event instanceof Saved old && labels.contains(Label.TIMERS)) {
+            return new Saved(at, old.node(), new OtherText(old.durable()), old.cause());
+        } else if (event instanceof Noted old) {
+            return new Noted(at, old.node(), fact(old.fact()), old.cause());
+        } else if (event instanceof FaultChanged old) {
+            return new FaultChanged(
+                    at,
+                    old.fault(),
+                    old.began(),
+                    words(Label.FAULTS, old.what()),
+                    description(old.description()));
+        }
+        return event;
+    }
+
+    private FaultDescription description(FaultDescription old) {
+        return new FaultDescription(
+                old.type(), old.parties(), words(Label.FAULTS, old.sentence()), old.lies());
+    }
+
+    /** Requests and responses belong to no protocol, and code knows them by their classes. */
+    private Message message(Message message) {
+        boolean common = message instanceof Request || message instanceof Response;
+        return common || !labels.contains(Label.MESSAGES) ? message : new OtherMessage(message);
+    }
+
+    private Fact fact(Fact fact) {
+        if (fact instanceof Fact.Role old) {
+            return new Fact.Role(
+                    words(Label.ROLES, old.role()),
+                    words(Label.ROLES, old.era()),
+                    old.epoch(),
+                    old.leads());
+        } else if (fact instanceof Fact.Voted old) {
+            return new Fact.Voted(old.candidate(), words(Label.ROLES, old.era()), old.epoch());
+        } else if (!labels.contains(Label.FACTS)) {
+            return fact;
+        } else if (fact instanceof Fact.Append old) {
+            return new Fact.Append(old.entry(), content(old.content()));
+        } else if (fact instanceof Fact.Apply old) {
+            return new Fact.Apply(
+                    old.entry(), content(old.content()), old.command(), old.effective());
+        } else if (fact instanceof Fact.Accepted old) {
+            return new Fact.Accepted(old.proposal(), content(old.value()));
+        } else if (fact instanceof Fact.Chosen old) {
+            return new Fact.Chosen(old.proposal(), content(old.value()), old.command());
+        } else if (fact instanceof Fact.Served old) {
+            return new Fact.Served(old.client(), old.serial(), content(old.how()), old.heard());
+        } else if (fact instanceof Fact.Progress old) {
+            return new Fact.Progress(old.client(), old.serial(), content(old.what()), old.stage());
+        }
+        return fact;
+    }
+
+    /** Commands and values are data of the clients, not labels. */
+    private static Described content(Described content) {
+        return content instanceof Command || content instanceof Value
+                ? content
+                : new OtherText(content);
+    }
+
+    private record OtherText(Described original) implements Durable {
+        @Override
+        public void describe(Description to) {
+            original.describe(new Translator(to));
+        }
+    }
+
+    private record OtherMessage(Message original) implements Message {
+        @Override
+        public String type() {
+            return words(original.type());
+        }
+
+        @Override
+        public boolean isUrgent() {
+            return original.isUrgent();
+        }
+
+        @Override
+        public void describe(Description to) {
+            original.describe(new Translator(to));
+        }
+    }
+
+    private record OtherTimer(Timer original) implements Timer {
+        @Override
+        public boolean isPunctual() {
+            return original.isPunctual();
+        }
+
+        @Override
+        public void describe(Description to) {
+            original.describe(new Translator(to));
+        }
+    }
+
+    /** Passes a description on with other words and names. */
+    private record Translator(Description to) implements Description {
+        @Override
+        public Description word(String word) {
+            to.word(words(word));
+            return this;
+        }
+
+        @Override
+        public Description put(String name, long number) {
+            to.put(words(name), number);
+            return this;
+        }
+
+        @Override
+        public Description put(String name, String text) {
+            to.put(words(name), text);
+            return this;
+        }
+
+        @Override
+        public Description put(String name, Version version) {
+            to.put(words(name), version);
+            return this;
+        }
+
+        @Override
+        public Description value(Described nested) {
+            to.value(content(nested));
+            return this;
+        }
+
+        @Override
+        public Description value(long number) {
+            to.value(number);
+            return this;
+        }
+
+        @Override
+        public Description value(String text) {
+            to.value(text);
+            return this;
+        }
+
+        @Override
+        public Description value(Version version) {
+            to.value(version);
+            return this;
+        }
+
+        @Override
+        public Description list(List<? extends Described> items) {
+            to.list(items.stream().map(Rewording::content).toList());
+            return this;
+        }
+
+        @Override
+        public Description key(String key) {
+            to.key(key);
+            return this;
+        }
+
+        @Override
+        public Description serial(long number) {
+            to.serial(number);
+            return this;
+        }
+
+        @Override
+        public Description assign(String key, long number) {
+            to.assign(key, number);
+            return this;
+        }
+
+        @Override
+        public Description assign(String key, long number, long other) {
+            to.assign(key, number, other);
+            return this;
+        }
+
+        @Override
+        public Description operation(NodeId client, long serial) {
+            to.operation(client, serial);
+            return this;
+        }
+
+        @Override
+        public Description instant(long atNanos) {
+            to.instant(atNanos);
+            return this;
+        }
+
+        @Override
+        public Description span(long nanos) {
+            to.span(nanos);
+            return this;
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package dev.anachron.check.measure;
+
+import java.util.Collections;
+import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.trace.Span;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.check.measure.Outages.Outage;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains why clients got no answer, or had to wait for one. Each long outage of a run has a
+ * story.
+ */
+public final class Waits {
+    private static final int STORIES_AT_MOST = 3;
+    private static final String TERMINATION = "termination";
+    private static final List<String> ABOUT_ANSWERS =
+            List.of("availability", "unavailable-for", "elections", TERMINATION);
+    /** The latency measures that a few long waits decide. */
+    private static final Pattern LONGEST_WAITS = Pattern.compile("latency\\..*\\.(p9.*|max)");
+
+    /** A shorter wait for an answer is no outage. */
+    private static final long LONG_NANOS = 500 * SimTime.MILLI;
+
+    private Waits() {}
+
+    /**
+     * A time in which a client waited or, without a client, in which leaders changed again and
+     * again.
+     */
+    public record Wait(@Nullable NodeId client, long fromNanos, long toNanos) {
+        public long nanos() {
+            return toNanos - fromNanos;
+        }
+
+        boolean overlaps(Wait other) {
+            return fromNanos <= other.toNanos && other.fromNanos <= toNanos;
+        }
+    }
+
+    /** Whether a measure or checker is about clients that wait for answers. */
+    public static boolean isAbout(String subject) {
+        return ABOUT_ANSWERS.contains(subject) || LONGEST_WAITS.matcher(subject).matches();
+    }
+
+    /** The longest wait; 0 if there was none. */
+    public static long longestNanos(String subject, Dossier run) {
+        return waits(subject, worstPart(subject, run)).stream().mapToLong(Wait::nanos).max().orElse(0);
+    }
+
+    /** Whether there is a story: the run has a trace and a long wait. */
+    public static boolean hasStory(String subject, Dossier run) {
+        return !run.trace().events().isEmpty()
+                && !waits(subject, worstPart(subject, run)).isEmpty();
+    }
+
+    /** The operations that had no answer in the longest outage, the first and the last of them. */
+    public static List<Evidence> evidence(String subject, Dossier run) {
+        if (!isAbout(subject)) {
+            return List.of();
+        }
+        Wait longest = waits(subject, worstPart(subject, run)).stream()
+                .max(Comparator.comparingLong(Wait::nanos))
+                .orElse(null);
+        if (longest == null) {
+            return List.of();
+        }
+        List<Operation> waited = run.history().operations().stream()
+                .filter(o -> o.client().equals(longest.client()))
+                .filter(o -> o.invokedNanos() <= longest.toNanos())
+                .filter(o -> o.returnedNanos() >= longest.fromNanos())
+                .filter(o -> !o.ok() || o.returnedNanos() >= longest.toNanos())
+                .toList();
+        if (waited.isEmpty()) {
+            return List.of(new Evidence(
+                    -1,
+                    longest.fromNanos(),
+                    "from here on until " + SimTime.text(longest.toNanos())));
+        }
+        return Stream.of(waited.get(0), waited.get(waited.size() - 1))
+                .distinct()
+                .map(o -> new Evidence(o.id(), o.invokedNanos(), o.text()))
+                .toList();
+    }
+
+    /** The shard in which clients waited longest. Transactions wait for all shards at once. */
+    public static Dossier worstPart(String subject, Dossier run) {
+        return IsolationChecker.judges(run.history())
+                ? run
+                : Collections.max(run.parts(), Comparator.comparingLong(part -> waits(subject, part).stream().mapToLong(Wait::nanos).max().orElse(0)));
+    }
+
+
+
+    /**
+     * The longest outages. Of outages at the same time, only that of the client that waited longest
+     * counts.
+     */
+    public static List<Wait> longest(String subject, Dossier part) {
+ List<Wait> waits = waits(subject, part);
+        List<Wait> kept = new ArrayList<>();
+        waits.stream().sorted(Comparator.comparingLong(Wait::nanos).reversed()).forEach(wait -> {
+            boolean isLong = kept.isEmpty() || 2 * wait.nanos() >= kept.get(0).nanos();
+            if (isLong
+                    && kept.size() < STORIES_AT_MOST
+                    && kept.stream().noneMatch(wait::overlaps)) {
+                kept.add(wait);
+            }
+        });
+        kept.sort(Comparator.comparingLong(Wait::fromNanos));
+        return kept;
+    }
+
+    private static List<Wait> waits(String subject, Dossier part) {
+        if (subject.equals("elections")) {
+            return reigns(part);
+        }
+        List<Wait> waits = new ArrayList<>();
+        if (!subject.startsWith("latency.")) {
+            Outages.of(part).byClient().forEach((client, outages) -> {
+                for (Outage outage : outages) {
+                    waits.add(new Wait(
+                            client,
+                            request(subject, client, outage, part),
+                            answer(client, outage, part)));
+                }
+            });
+        }
+        if (subject.equals("availability")) {
+            return waits; // an answer counts, however late it comes
+        }
+        long longestNanos = waits.stream().mapToLong(Wait::nanos).max().orElse(LONG_NANOS - 1);
+        slowest(subject, part).filter(wait -> wait.nanos() > longestNanos).ifPresent(waits::add);
+        return waits;
+    }
+
+    /**
+     * When the client began to wait: at the first request that had no answer. An outage may begin
+     * long before it, since the store would not have answered earlier ones either. The measures of
+     * outages count that time, and so does the story of such a number.
+     */
+    private static long request(String subject, NodeId client, Outage outage, Dossier part) {
+        if (!subject.equals(TERMINATION)) {
+            return outage.fromNanos();
+        }
+        return part.history().operations().stream()
+                .filter(o -> !o.ok() && o.client().equals(client))
+                .mapToLong(Operation::invokedNanos)
+                .filter(invokedNanos -> invokedNanos >= outage.fromNanos())
+                .min()
+                .orElse(outage.fromNanos());
+    }
+
+    /**
+     * The time of the first answer to an operation that the client called before the end of the
+     * outage.
+     */
+    private static long answer(NodeId client, Outage outage, Dossier part) {
+        return part.history().operations().stream()
+                .filter(o -> o.ok() && o.client().equals(client))
+                .filter(o -> o.invokedNanos() >= outage.fromNanos())
+                .filter(o -> o.invokedNanos() <= outage.toNanos())
+                .mapToLong(Operation::returnedNanos)
+                .reduce(outage.toNanos(), Math::max);
+    }
+
+    /** The answer that took longest. */
+    private static Optional<Wait> slowest(String subject, Dossier part) {
+        return part.history().operations().stream()
+                .filter(Operation::ok)
+                .filter(o -> !subject.startsWith("latency.write") || !o.isRead())
+                .filter(o -> !subject.startsWith("latency.read") || o.isRead())
+                .max(Comparator.comparingLong(Operation::latencyNanos))
+                .map(o -> new Wait(o.client(), o.invokedNanos(), o.returnedNanos()));
+    }
+
+    /** The time from the first leader to the last one. */
+    private static List<Wait> reigns(Dossier part) {
+        List<Noted> elected = part.timeline().leaderships().stream().map(Span::began).toList();
+        return elected.size() < 2
+                ? List.of()
+                : List.of(new Wait(
+                        null,
+                        elected.get(0).atNanos(),
+                        elected.get(elected.size() - 1).atNanos()));
+    }
+}

@@ -1,5 +1,0 @@
-/** Explains violations in plain words. */
-@NullMarked
-package dev.anachron.check.why;
-
-import org.jspecify.annotations.NullMarked;

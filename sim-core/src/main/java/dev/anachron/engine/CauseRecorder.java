@@ -1,0 +1,73 @@
+package dev.anachron.engine;
+
+import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.network.Fate;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.Disturbance.Effect;
+import dev.anachron.trace.Reason;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the causes that a run with a whole trace needs: the faults behind late messages, and the reasons that nodes give. */
+final class CauseRecorder {
+    /** By the id of a message under way, what its next delivery has met. */
+    private final SortedMap<Long, Disturbance> underWay = new TreeMap<>();
+
+    /** By the id of a message, the fault that has made a copy of it. */
+    private final SortedMap<Long, Disturbance> copies = new TreeMap<>();
+
+    private final List<Reason> reasons = new ArrayList<>();
+
+    /** Most reasons are given again and again. */
+    private final Map<String, String> clauses = new LinkedHashMap<>();
+
+    /** A rule has affected a message that may still arrive. */
+    void disturbed(long id, Fate fate, int fault) {
+        if (fate instanceof Fate.Hold) {
+            underWay.put(id, new Disturbance(Effect.HELD, fault));
+        } else if (fate instanceof Fate.Delay) {
+            underWay.putIfAbsent(id, new Disturbance(Effect.DELAYED, fault));
+        } else if (fate instanceof Fate.Alter) {
+            underWay.put(id, new Disturbance(Effect.ALTERED, fault));
+        } else if (fate instanceof Fate.Duplicate) {
+            copies.put(id, new Disturbance(Effect.DUPLICATED, fault));
+        }
+    }
+
+    /** A message is delivered or lost; returns what it had met on its way. */
+    @Nullable
+    Disturbance ended(long id) {
+        Disturbance met = underWay.remove(id);
+        Disturbance copy = copies.remove(id);
+        if (copy != null) {
+            underWay.put(id, copy);
+        }
+        return met;
+    }
+
+    void reason(
+            long atNanos, NodeId node, int cause, Reason.Kind kind, NodeId party, Described why) {
+        reasons.add(new Reason(
+                atNanos,
+                node,
+                cause,
+                kind,
+                party,
+                clauses.computeIfAbsent(why.prose(), clause -> clause)));
+    }
+
+    SortedMap<Long, Disturbance> underWay() {
+        return Collections.unmodifiableSortedMap(underWay);
+    }
+
+    List<Reason> reasons() {
+        return Collections.unmodifiableList(reasons);
+    }
+}

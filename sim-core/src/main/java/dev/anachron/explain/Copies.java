@@ -1,0 +1,121 @@
+package dev.anachron.explain;
+
+import java.util.Objects;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.check.Dossier;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Insight;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.ReplicaState;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import dev.anachron.check.order.WriteOrder;
+/** Follows one change through the {@link ClusterTimeline}: which nodes got it, and how each of them lost it. */
+final class Copies implements ClusterTimeline.Observer {
+    private final Change change;
+    private final Presence presence;
+    private final long endNanos;
+    private final SortedSet<NodeId> holders = new TreeSet<>();
+
+    /** By node, the fact with which it first had the change. */
+    final SortedMap<NodeId, Noted> gains = new TreeMap<>();
+
+    /** How nodes lost it, with the event of each loss. */
+    final Map<Insight, Copy> losses = new LinkedHashMap<>();
+
+    /** The first leader of a later epoch that did not have it. */
+    Copy.@Nullable ElectedWithout usurper;
+
+    @Nullable
+    Noted election;
+
+    /** The nodes' states at the last moment. */
+    final SortedMap<NodeId, ReplicaState> states;
+
+    /** Whether a node has a change. That depends on whether the store has a log or versions. */
+    interface Presence {
+        /** Sees a fact, before {@link #has} is asked about its node. */
+        void take(Noted noted, ReplicaState state, boolean had);
+
+        /** Whether it has the change, or a write that overwrote it. */
+        boolean has(ReplicaState state);
+
+        /** A node that was down starts again. */
+        void restart(NodeId node);
+
+        /** The claim that a node lost the change with this fact. */
+        default Copy loss(Change change, Noted noted) {
+            return new Copy.Gone(noted.atNanos(), change, List.of(noted.node()), noted, false);
+        }
+
+        /** The fact with which the change came into the store; null if no node noted one. */
+        @Nullable
+        Noted made();
+    }
+
+    private final Set<NodeId> starting = new TreeSet<>();
+
+    /** Reads the trace up to a moment. */
+    Copies(Change change, Dossier part, long untilNanos) {
+        this.change = change;
+        this.endNanos = part.trace().events().endNanos();
+        WriteOrder order = WriteOrder.of(part);
+        this.presence = order.leaderless() ? new VersionPresence(change, part) : new EntryPresence(change, part.trace());
+        this.onDisks = part.trace().aftermath().onDisks();
+        this.states = part.timeline().replay(untilNanos, this);
+    }
+
+    private final List<Insight> onDisks;
+
+    @Override
+    public void noted(Noted noted, ReplicaState state, boolean starts) {
+        NodeId node = noted.node();
+        if (starts && starting.add(node)) {
+            presence.restart(node);
+        }
+        presence.take(noted, state, holders.contains(node));
+        if (presence.has(state)) {
+            holders.add(node);
+            gains.putIfAbsent(node, noted);
+        } else if (!starts && holders.remove(node)) {
+            losses.put(noted, presence.loss(change, noted));
+        }
+        if (usurper == null && !presence.has(state) && change.version().epoch() > 0
+                && noted.fact() instanceof Fact.Role role && role.leads() && role.epoch() > change.version().epoch()) {
+            usurper = new Copy.ElectedWithout(noted.atNanos(), change, node, state.lastEntry());
+            election = noted;
+        }
+    }
+
+    @Override
+    public void recovered(ProcessChanged restart, ReplicaState state) {
+        if (!starting.remove(restart.node())) {
+            presence.restart(restart.node());
+        }
+        if (!presence.has(state) && holders.remove(restart.node())) {
+            losses.put(restart, new Copy.Gone(Math.min(restart.atNanos(), endNanos), change, List.of(restart.node()), restart, onDisks.contains(restart)));
+        }
+    }
+
+    List<NodeId> holders() {
+        return List.copyOf(holders);
+    }
+
+    /** The holders that have the change itself, not only a write that overwrote it. */
+    List<NodeId> keepers() {
+        return holders.stream().filter(node -> !(presence instanceof VersionPresence versions) || versions.includes(Objects.requireNonNull(states.get(node)))).toList();
+    }
+
+    Presence presence() {
+        return presence;
+    }
+}

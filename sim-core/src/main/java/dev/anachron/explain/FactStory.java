@@ -1,0 +1,51 @@
+package dev.anachron.explain;
+
+import java.util.stream.Collectors;
+import dev.anachron.spi.Fact;
+import java.util.List;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.trace.Span;
+import java.util.stream.Stream;
+import dev.anachron.trace.Trace;
+import java.util.TreeMap;
+/** The story of a broken invariant: the facts that contradict it, and the leaders before them. */
+final class FactStory {
+    private static final int LEADERS_AT_MOST = 3;
+
+    private FactStory() {}
+
+    /** Tells of some facts; the last one broke the invariant. */
+    static List<Claim> of(List<Noted> facts, StoryBuilder story) {
+        long endNanos = facts.stream().mapToLong(Noted::atNanos).max().orElseThrow();
+        List<Noted> elections = story.timeline().leaderships().stream()
+                .map(Span::began)
+                .filter(noted -> noted.atNanos() <= endNanos && !facts.contains(noted))
+                .toList();
+        StoryBuilder.last(elections, LEADERS_AT_MOST).forEach(story::state);
+        tellRivals(facts.stream().filter(noted -> Roles.leads(noted.fact())).toList(), story);
+        facts.forEach(story::state);
+        facts.forEach(story::goBackFrom);
+        return story.end(facts.stream().mapToLong(Noted::atNanos).min().orElseThrow(), endNanos, new Conclusion.Broken(endNanos, facts));
+    }
+
+    /** Tells of leaders of one epoch, and of the votes of each node that voted for several of them. */
+    static void tellRivals(List<Noted> elections, StoryBuilder story) {
+        elections.forEach(story::state);
+        elections.stream()
+                .flatMap(election -> votes(election, story.trace()))
+                .collect(Collectors.groupingBy(Noted::node, TreeMap::new, Collectors.toList()))
+                .values().stream()
+                .filter(votes -> votes.stream().map(Noted::fact).distinct().count() > 1)
+                .flatMap(List::stream)
+                .forEach(story::state);
+    }
+
+    /** The votes that a leader had got when it was elected. */
+    static Stream<Noted> votes(Noted election, Trace trace) {
+        return trace.of(Noted.class)
+                .takeWhile(noted -> noted.atNanos() <= election.atNanos())
+                .filter(noted -> noted.fact() instanceof Fact.Voted vote && vote.candidate().equals(election.node())
+                        && vote.epoch() == ((Fact.Role) election.fact()).epoch());
+    }
+}

@@ -1,0 +1,153 @@
+package dev.anachron.explain;
+
+import java.util.Comparator;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.Disturbance.Effect;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.anachron.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import dev.anachron.spi.Routed;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.base.SimTime;
+import java.util.SortedSet;
+import dev.anachron.trace.Span;
+import java.util.stream.Stream;
+import dev.anachron.trace.TraceEvent;
+import java.util.TreeSet;
+import dev.anachron.explain.Path.End;
+import dev.anachron.explain.Path.Purpose;
+
+/** Follows messages to their ends, and counts those that ended alike. */
+final class MessageEnds {
+    /** Shorter times are usual between regions. */
+    private static final long LONG_NANOS = 100 * SimTime.MILLI;
+
+    private final StoryBuilder story;
+    private final long untilNanos;
+    private final Map<Long, Sent> underWay = new LinkedHashMap<>();
+    private final Map<Kind, Tally> tallies = new LinkedHashMap<>();
+
+    private record Kind(End end, Purpose purpose, int fault, NodeId from) {}
+
+    private static final class Tally {
+        final SortedSet<NodeId> to = new TreeSet<>();
+        final SortedSet<String> types = new TreeSet<>();
+        long firstNanos = SimTime.NEVER;
+        long lastNanos;
+        long count;
+        long arrived;
+        long tookNanos;
+    }
+
+    /** For messages that were needed by this moment. */
+    MessageEnds(StoryBuilder story, long untilNanos) {
+        this.story = story;
+        this.untilNanos = untilNanos;
+    }
+
+    void follow(Sent sent) {
+        underWay.put(sent.id(), sent);
+    }
+
+    /** Whether later events can add nothing. */
+    boolean isOver(TraceEvent next) {
+        return next.atNanos() > untilNanos && underWay.isEmpty();
+    }
+
+    /** Takes the next event of the trace; returns the send of a followed message that its receiver handles in time. */
+    @Nullable
+    Sent take(TraceEvent event) {
+        if (event instanceof Dropped dropped && underWay.containsKey(dropped.id())) {
+            count(underWay.remove(dropped.id()), dropped.disturbance(), SimTime.NEVER);
+        } else if (event instanceof Delivered delivered && underWay.containsKey(delivered.id())) {
+            Sent sent = underWay.remove(delivered.id());
+            classify(sent, delivered.disturbance(), delivered.arrivedNanos(), delivered.atNanos());
+            return delivered.atNanos() <= untilNanos ? sent : null;
+        }
+        return null;
+    }
+
+    private void classify(Sent sent, @Nullable Disturbance disturbance, long arrivedNanos, long handledNanos) {
+        Span<ProcessChanged> stop = story.timeline().stop(sent.to(), arrivedNanos == SimTime.NEVER ? sent.atNanos() : arrivedNanos);
+        Effect effect = disturbance == null ? null : disturbance.effect();
+        if (disturbance != null && (effect == Effect.HELD || effect == Effect.DELAYED)) {
+            count(sent, disturbance, arrivedNanos);
+        } else if (stop != null && stop.began().change() == ProcessChanged.Change.PAUSED) {
+            count(sent, End.RECEIVER_PAUSED, stop.began().fault(), SimTime.NEVER);
+        } else if (arrivedNanos != SimTime.NEVER && arrivedNanos - sent.atNanos() >= LONG_NANOS) {
+            count(sent, End.LATE, TraceEvent.NO_FAULT, arrivedNanos);
+        } else if (handledNanos > untilNanos) {
+            count(sent, End.UNDER_WAY, TraceEvent.NO_FAULT, handledNanos);
+        }
+    }
+
+    private void count(Sent sent, Disturbance disturbance, long arrivedNanos) {
+        End end = switch (disturbance.effect()) {
+            case RECEIVER_DOWN -> End.RECEIVER_DOWN;
+            case QUEUE_FULL -> End.QUEUE_FULL;
+            case HELD -> End.HELD;
+            case DELAYED -> End.LATE;
+            case LOST, DUPLICATED, ALTERED -> End.LOST;
+        };
+        count(sent, end, disturbance.fault(), arrivedNanos);
+    }
+
+    void count(Sent sent, End end, int fault, long arrivedNanos) {
+        Tally tally = tallies.computeIfAbsent(new Kind(end, purpose(sent), fault, sent.from()), unused -> new Tally());
+        tally.to.add(sent.to());
+        tally.types.add(sent.message().type());
+        tally.firstNanos = Math.min(tally.firstNanos, sent.atNanos());
+        tally.lastNanos = Math.max(tally.lastNanos, sent.atNanos());
+        tally.count++;
+        if (arrivedNanos != SimTime.NEVER) {
+            tally.arrived++;
+            tally.tookNanos += arrivedNanos - sent.atNanos();
+        }
+    }
+
+    private static Purpose purpose(Sent sent) {
+        if (sent.message() instanceof Request request && request.client().equals(sent.from())) {
+            return Purpose.REQUEST;
+        }
+        return sent.message() instanceof Response || sent.message() instanceof Routed ? Purpose.ANSWER : Purpose.OTHER;
+    }
+
+    /** The ends, after the whole trace: first those for which the violation needs a fault, then the most frequent ones. */
+    List<Path.Messages> ends() {
+        underWay.forEach((id, sent) -> classify(sent, story.trace().aftermath().underWay().get(id), SimTime.NEVER, SimTime.NEVER));
+        underWay.clear();
+        Map<List<Object>, Path.Messages> alike = new LinkedHashMap<>();
+        tallies.forEach((kind, tally) -> alike.merge(
+                List.of(kind.end, kind.purpose, kind.fault, tally.to),
+                new Path.Messages(tally.firstNanos, tally.lastNanos, kind.end, kind.purpose, List.of(kind.from), List.copyOf(tally.to),
+                        List.copyOf(tally.types), tally.count, story.strike(kind.fault), tally.arrived < tally.count ? 0 : tally.tookNanos / tally.count),
+                MessageEnds::together));
+        return alike.values().stream()
+                .sorted(Comparator.comparing((Path.Messages some) -> !isNeeded(some)).thenComparingLong(some -> -some.count()))
+                .toList();
+    }
+
+    /** Whether the violation needs the fault that ended these messages. */
+    boolean isNeeded(Path.Messages some) {
+        return some.fault() != null && story.causes.needs(some.fault());
+    }
+
+    private static Path.Messages together(Path.Messages one, Path.Messages other) {
+        long count = one.count() + other.count();
+        boolean arrived = one.tookNanos() > 0 && other.tookNanos() > 0;
+        return new Path.Messages(Math.min(one.atNanos(), other.atNanos()), Math.max(one.untilNanos(), other.untilNanos()), one.end(), one.purpose(),
+                union(one.from(), other.from()), one.to(), union(one.types(), other.types()), count, one.fault(),
+                arrived ? (one.tookNanos() * one.count() + other.tookNanos() * other.count()) / count : 0);
+    }
+
+    static <T extends Comparable<T>> List<T> union(List<T> one, List<T> other) {
+        return Stream.concat(one.stream(), other.stream()).distinct().sorted().toList();
+    }
+}

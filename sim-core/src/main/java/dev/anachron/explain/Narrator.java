@@ -1,0 +1,40 @@
+package dev.anachron.explain;
+
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict.Evidence;
+import java.util.List;
+/** Puts the claims of one story into words. No other code words a story, and no code reads these sentences. */
+public final class Narrator {
+    private final Notation notation;
+
+    /** For one story about this run. Each notation is explained where it first occurs. */
+    public Narrator(Dossier run) {
+        this.notation = new Notation(run);
+    }
+
+    /** A sentence for each claim, with its moment, its operation and the parties that it names. */
+    public List<Evidence> sentences(List<? extends Claim> claims) {
+        return claims.stream().map(this::sentence).toList();
+    }
+
+    /** One claim as a sentence. */
+    public Evidence sentence(Claim claim) {
+        notation.beginSentence();
+        String text;
+        if (claim instanceof Step step) {
+            text = new StepSentences(notation).of(step);
+        } else if (claim instanceof Copy copy) {
+            text = new CopySentences(notation).of(copy);
+        } else if (claim instanceof Path path) {
+            text = new PathSentences(notation).of(path);
+        } else {
+            text = new ConclusionSentences(notation).of((Conclusion) claim);
+        }
+        return new Evidence(claim instanceof Claim.OfOperation one ? one.operation().id() : -1, claim.atNanos(), text, notation.named());
+    }
+
+    /** A claim about a stretch of time as a clause, without its times and numbers. */
+    public String clause(Path path) {
+        return new PathSentences(notation).clause(path);
+    }
+}

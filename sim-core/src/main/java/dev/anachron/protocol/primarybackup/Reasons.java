@@ -1,0 +1,161 @@
+package dev.anachron.protocol.primarybackup;
+
+import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.spi.Outbox;
+import dev.anachron.spi.Request;
+
+import java.util.List;
+
+/** Says why a replica refuses or waits, for stories. Nothing here changes a run. */
+final class Reasons {
+    private final Replica replica;
+
+    // Every change may give one of these, so they are made once.
+    private final Described backups = to -> to.value(backups() + " to acknowledge the change");
+    private final Described degraded = to -> to.value(degraded());
+
+    Reasons(Replica replica) {
+        this.replica = replica;
+    }
+
+    // Primaries and backups
+
+    void refusesOldEpoch(NodeId from, Outbox out) {
+        out.refuses(from, to -> to.word("it was already in a later epoch"));
+    }
+
+    /** This primary ignores another one of this epoch, or the news of a later one. */
+    void staysPrimary(NodeId from, long itsEpoch, Outbox out) {
+        if (itsEpoch == replica.epoch()) {
+            out.refuses(from, to -> to.word("it took itself for the primary of the same epoch"));
+        } else if (replica.rules.failover() == Rules.Failover.WATCHERS) {
+            out.refuses(
+                    from, to -> to.word("it stayed the primary until a watcher told it otherwise"));
+        } else {
+            out.refuses(from, to -> to.word("it stayed the primary, since it had no fencing"));
+        }
+    }
+
+    void refusesEntries(NodeId primary, Outbox out) {
+        out.refuses(primary, to -> to.word("its log lacked earlier entries"));
+    }
+
+    void waitsForReplay(NodeId primary, Outbox out) {
+        out.waits(primary, to -> to.word("its replay of the log, before it acknowledged a change"));
+    }
+
+    // Failover
+
+    void waitsForPromises(Outbox out) {
+        if (replica.role() instanceof Role.Candidate) {
+            out.waits(replica.self(), to -> to.word("a majority to agree to a new epoch"));
+        }
+    }
+
+    void waitsForSuccessor(NodeId chosen, Outbox out) {
+        out.waits(
+                replica.self(),
+                to -> to.value(chosen + ", which it had chosen as the new primary"));
+    }
+
+    void refusesKnownEpoch(NodeId candidate, Outbox out) {
+        out.refuses(
+                candidate,
+                to -> to.value(
+                        "it had already reached the epoch that " + candidate + " wanted to begin"));
+    }
+
+    void refusesCandidate(NodeId candidate, Outbox out) {
+        out.refuses(candidate, to -> to.value(whyNoPromise()));
+    }
+
+    private String whyNoPromise() {
+        if (replica.role() instanceof Role.Backup) {
+            return "it had not yet missed the primary for "
+                    + SimTime.length(replica.rules.minSuspectNanos());
+        }
+        return replica.role() instanceof Primary
+                ? "it took itself for the primary"
+                : "it was a candidate itself, and had precedence";
+    }
+
+    // Clients
+
+    /** Says what a redirection does not. */
+    void redirects(Request request, Outbox out) {
+        if (replica.rules.failover() == Rules.Failover.NONE) {
+            out.refuses(
+                    request.client(),
+                    to -> to.word(
+                            "it was a backup, and without failover it never took over by itself"));
+        }
+    }
+
+    void refusesWithoutLease(Request request, Outbox out) {
+        if (replica.rules.failover() == Rules.Failover.WATCHERS) {
+            out.refuses(
+                    request.client(),
+                    to -> to.word(
+                            "it had no lease, since no majority of the watchers had confirmed it lately"));
+        } else {
+            out.refuses(
+                    request.client(),
+                    to -> to.word("it had no lease, since no majority had answered it lately"));
+        }
+    }
+
+    void refusesWhileCatchingUp(Request request, Outbox out) {
+        out.refuses(
+                request.client(),
+                to -> to.value("it first needed " + backups()
+                        + " to acknowledge the log with which it had started"));
+    }
+
+    void handsOver(Request request, NodeId successor, Outbox out) {
+        out.refuses(request.client(), to -> to.value("it was handing over to " + successor));
+    }
+
+    /** Changes are done in order, so the latest one waits if any does. */
+    void waitsForBackups(Request latest, Outbox out) {
+        if (replica.done() < replica.log.lastPosition()) {
+            out.waits(latest.client(), backups);
+        }
+    }
+
+    private String backups() {
+        List<NodeId> all = replica.context.peers();
+        int needed = replica.rules.needed(all.size());
+        if (all.size() == 1) {
+            return "its backup " + all.get(0);
+        }
+        return (needed == all.size() ? "all" : needed) + " of its backups (" + NodeId.list(all)
+                + ")";
+    }
+
+    /** Says so if the primary answers a change that fewer backups have than its settings demand. */
+    void acknowledges(Primary primary, Outbox out) {
+        Rules rules = replica.rules;
+        if (primary.degraded) {
+            out.refuses(replica.self(), degraded);
+        } else if (rules.waitsFor() != Rules.Wait.ASYNC
+                && primary.size() < replica.context.nodes().size() - 1) {
+            out.refuses(
+                    replica.self(),
+                    to -> to.word(
+                            "it knew of no backups since its promotion, and so waited for none"));
+        } else if (rules.waitsFor() == Rules.Wait.SYNC
+                && rules.needed(primary.size()) < primary.size()) {
+            out.refuses(
+                    replica.self(),
+                    to -> to.word("it took half of its backups, rounded down, for all of them"));
+        }
+    }
+
+    private String degraded() {
+        return "it had stopped waiting for its backups, after "
+                + SimTime.length(replica.rules.degradeNanos())
+                + " without the acknowledgements that it needed";
+    }
+}

@@ -1,0 +1,86 @@
+package dev.anachron.trace;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Input;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.SortedMap;
+import dev.anachron.trace.TraceEvent.TimerFired;
+import java.util.TreeMap;
+/** Goes back from events along their causes: the input that was handled, the send behind it, the input behind that. */
+public final class CausalGraph {
+    /** A trace may be too long for memory, so causes that lie further back than this many inputs or messages are not found. */
+    private static final int REMEMBERED = 100_000;
+
+    private static final int DEPTH = 8;
+
+    private final Map<Integer, Link> inputs = recent();
+    private final Map<Long, Sent> sends = recent();
+
+    /**
+     * One input on the way to an event.
+     *
+     * @param sent the send behind a delivery; null for a timer
+     */
+    public record Link(Input input, @Nullable Sent sent) {}
+
+    private CausalGraph() {}
+
+    /** For each of these events its last few causes, the nearest first. The trace is read once. */
+    public static Map<TraceEvent, List<Link>> causes(Events events, Collection<? extends TraceEvent> effects) {
+        Map<TraceEvent, List<Link>> causes = new LinkedHashMap<>();
+        effects.forEach(effect -> causes.put(effect, List.of()));
+        SortedMap<Long, List<TraceEvent>> wanted = effects.stream()
+                .collect(Collectors.groupingBy(TraceEvent::atNanos, TreeMap::new, Collectors.toList()));
+        CausalGraph graph = new CausalGraph();
+        for (TraceEvent event : events) {
+            if (wanted.isEmpty() || event.atNanos() > wanted.lastKey()) {
+                break;
+            }
+            if (wanted.getOrDefault(event.atNanos(), List.of()).contains(event)) {
+                causes.put(event, graph.behind(event));
+            }
+            graph.add(event);
+        }
+        return causes;
+    }
+
+    private void add(TraceEvent event) {
+        if (event instanceof Sent sent) {
+            sends.put(sent.id(), sent);
+        } else if (event instanceof Delivered delivered) {
+            inputs.put(delivered.number(), new Link(delivered, sends.get(delivered.id())));
+        } else if (event instanceof TimerFired fired) {
+            inputs.put(fired.number(), new Link(fired, null));
+        }
+    }
+
+    private List<Link> behind(TraceEvent event) {
+        List<Link> links = new ArrayList<>();
+        int cause = event.cause();
+        while (cause != TraceEvent.NO_INPUT && links.size() < DEPTH && inputs.containsKey(cause)) {
+            Link link = inputs.get(cause);
+            links.add(link);
+            cause = link.sent == null ? link.input.cause() : link.sent.cause();
+        }
+        return links;
+    }
+
+    /** A map that forgets its oldest entries. */
+    public static <K, V> Map<K, V> recent() {
+        return new LinkedHashMap<>() {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+                return size() > REMEMBERED;
+            }
+        };
+    }
+}

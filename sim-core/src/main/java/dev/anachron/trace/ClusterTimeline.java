@@ -1,0 +1,272 @@
+package dev.anachron.trace;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Insight;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The role, liveness, log and versions of each node over time. Roles, stops and faults are few, and are kept as spans.
+ * Logs and versions change with every write, so they are {@linkplain #replay replayed}.
+ */
+public final class ClusterTimeline {
+    private final Trace trace;
+    private final SortedMap<NodeId, List<Span<Noted>>> roles = new TreeMap<>();
+    private final SortedMap<NodeId, List<Span<ProcessChanged>>> stops = new TreeMap<>();
+    private final SortedMap<Integer, List<Span<FaultChanged>>> faults = new TreeMap<>();
+    private final List<Span<Noted>> timesWithLeader = new ArrayList<>();
+
+    /** The nodes that lead after the events seen so far. */
+    private final SortedSet<NodeId> leading = new TreeSet<>();
+
+    /** Follows the logs and versions of the nodes. */
+    public interface Observer {
+        /** A node has noted a fact. While it starts, its state is not complete yet. */
+        void noted(Noted noted, ReplicaState state, boolean starting);
+
+        /** A node that has started again has said all that its disk had kept. */
+        void recovered(ProcessChanged restart, ReplicaState state);
+    }
+
+    /** The timeline of a trace. */
+    public ClusterTimeline(Trace trace) {
+        this.trace = trace;
+        trace.events().insights().forEach(this::see);
+    }
+
+    private void see(Insight event) {
+        if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
+            end(roles.get(noted.node()), event);
+            begin(roles, noted.node(), noted);
+            if (role.leads()) {
+                beginsToLead(noted);
+            } else {
+                ceasesToLead(noted.node(), event);
+            }
+        } else if (event instanceof ProcessChanged changed) {
+            see(changed);
+        } else if (event instanceof FaultChanged fault) {
+            end(faults.get(fault.fault()), event);
+            if (fault.began()) {
+                begin(faults, fault.fault(), fault);
+            }
+        }
+    }
+
+    private void see(ProcessChanged changed) {
+        Change change = changed.change();
+        if (change != Change.REFUSED) {
+            end(stops.get(changed.node()), changed);
+        }
+        if (change == Change.CRASHED) {
+            end(roles.get(changed.node()), changed);
+            ceasesToLead(changed.node(), changed);
+        }
+        if (change == Change.CRASHED || change == Change.PAUSED) {
+            begin(stops, changed.node(), changed);
+        }
+    }
+
+    private void beginsToLead(Noted elected) {
+        if (leading.isEmpty()) {
+            timesWithLeader.add(new Span<>(elected, null));
+        }
+        leading.add(elected.node());
+    }
+
+    private void ceasesToLead(NodeId node, Insight event) {
+        if (leading.remove(node) && leading.isEmpty()) {
+            end(timesWithLeader, event);
+        }
+    }
+
+    private static <K, E extends Insight> void begin(Map<K, List<Span<E>>> spans, K key, E event) {
+        spans.computeIfAbsent(key, unused -> new ArrayList<>()).add(new Span<>(event, null));
+    }
+
+    private static <E extends Insight> void end(@Nullable List<Span<E>> spans, Insight event) {
+        if (spans != null && spans.get(spans.size() - 1).ended() == null) {
+            spans.set(spans.size() - 1, new Span<>(spans.get(spans.size() - 1).began(), event));
+        }
+    }
+
+    /** The roles of all nodes, in the order in which they were taken. A role ends with the next one, or with a crash. */
+    public List<Span<Noted>> roles() {
+        return inOrder(roles.values());
+    }
+
+    /** The roles that lead. */
+    public List<Span<Noted>> leaderships() {
+        return roles().stream()
+                .filter(role -> ((Fact.Role) role.began().fact()).leads())
+                .toList();
+    }
+
+    /** The times in which at least one node led without interruption, in order. */
+    public List<Span<Noted>> timesWithLeader() {
+        return List.copyOf(timesWithLeader);
+    }
+
+    /** The role of a node after all events of an instant; null if it has none. */
+    public @Nullable Span<Noted> role(NodeId node, long atNanos) {
+        return at(roles.getOrDefault(node, List.of()), atNanos);
+    }
+
+    /** The times in which nodes or clients were down or paused, in the order in which they began. */
+    public List<Span<ProcessChanged>> stops() {
+        return inOrder(stops.values());
+    }
+
+    /** The time in which a node was down or paused after all events of an instant; null if it ran. */
+    public @Nullable Span<ProcessChanged> stop(NodeId node, long atNanos) {
+        return at(stops.getOrDefault(node, List.of()), atNanos);
+    }
+
+    /** The strikes of faults, in the order in which they began. One that is over at once has no end. */
+    public List<Span<FaultChanged>> faults() {
+        return inOrder(faults.values());
+    }
+
+    private static <E extends Insight> List<Span<E>> inOrder(Collection<List<Span<E>>> spans) {
+        return spans.stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparingLong(Span::fromNanos))
+                .toList();
+    }
+
+    private static <E extends Insight> @Nullable Span<E> at(List<Span<E>> spans, long nanos) {
+        int low = 0;
+        int high = spans.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (spans.get(middle).fromNanos() <= nanos) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low > 0 && spans.get(low - 1).contains(nanos) ? spans.get(low - 1) : null;
+    }
+
+    /**
+     * Goes through the facts up to a moment. Beyond the end of the run, nodes that are down start once more, to show what
+     * their disks have.
+     *
+     * @return the states at that moment
+     */
+    public SortedMap<NodeId, ReplicaState> replay(long untilNanos, Observer observer) {
+        Replay replay = new Replay(observer);
+        for (Insight event : trace.events().insights()) {
+            if (event.atNanos() <= untilNanos) {
+                replay.see(event);
+            } else if (!replay.seeStart(event)) {
+                break;
+            }
+        }
+        boolean beyond = untilNanos > trace.events().endNanos();
+        if (beyond) {
+            trace.aftermath().onDisks().forEach(replay::see);
+        }
+        return replay.end(beyond);
+    }
+
+    private static final class Replay {
+        private final Observer observer;
+        private final SortedMap<NodeId, ReplicaState> states = new TreeMap<>();
+        private final Map<Version, String> keys = new LinkedHashMap<>();
+
+        /** Restarts after which the node has noted nothing yet. If it crashes again, its disk is as it was. */
+        private final SortedMap<NodeId, ProcessChanged> silent = new TreeMap<>();
+
+        /** Restarts after which the node has noted only what its start noted. */
+        private final SortedMap<NodeId, ProcessChanged> starting = new TreeMap<>();
+
+        Replay(Observer observer) {
+            this.observer = observer;
+        }
+
+        void see(Insight event) {
+            if (event instanceof Noted noted) {
+                begin(noted.node());
+                if (noted.cause() != TraceEvent.NO_INPUT) {
+                    settle(noted.node());
+                }
+                take(noted);
+            } else if (event instanceof ProcessChanged changed
+                    && changed.change() == Change.CRASHED) {
+                silent.remove(changed.node());
+                settle(changed.node());
+            } else if (event instanceof ProcessChanged changed
+                    && changed.change() == Change.RESTARTED) {
+                silent.put(changed.node(), changed);
+                if (changed.found() != null) {
+                    begin(changed.node());
+                    changed.notes().forEach(this::take);
+                    settle(changed.node());
+                }
+            }
+        }
+
+        /** Looks ahead for what the disks of nodes had that have started; returns whether any is still unknown. */
+        boolean seeStart(Insight event) {
+            NodeId node = new NodeId(event.place());
+            if (silent.containsKey(node) || starting.containsKey(node)) {
+                if (event instanceof Noted noted && noted.cause() != TraceEvent.NO_INPUT) {
+                    begin(node);
+                    settle(node);
+                } else {
+                    see(event);
+                }
+            }
+            return !silent.isEmpty() || !starting.isEmpty();
+        }
+
+        private void take(Noted noted) {
+            state(noted.node()).take(noted.fact());
+            observer.noted(noted, state(noted.node()), starting.containsKey(noted.node()));
+        }
+
+        private void begin(NodeId node) {
+            ProcessChanged restart = silent.remove(node);
+            if (restart != null) {
+                state(node).restart();
+                starting.put(node, restart);
+            }
+        }
+
+        private void settle(NodeId node) {
+            ProcessChanged restart = starting.remove(node);
+            if (restart != null) {
+                observer.recovered(restart, state(node));
+            }
+        }
+
+        private ReplicaState state(NodeId node) {
+            return states.computeIfAbsent(node, unused -> new ReplicaState(node, keys));
+        }
+
+        /** A node that is still silent when all is over has found nothing on its disk. */
+        SortedMap<NodeId, ReplicaState> end(boolean over) {
+            if (over) {
+                List.copyOf(silent.keySet()).forEach(this::begin);
+            }
+            List.copyOf(starting.keySet()).forEach(this::settle);
+            return states;
+        }
+    }
+}

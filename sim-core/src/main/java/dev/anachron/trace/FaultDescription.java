@@ -1,0 +1,25 @@
+package dev.anachron.trace;
+
+import dev.anachron.base.NodeId;
+
+import java.util.List;
+
+/**
+ * The beginning or the end of a fault, for stories.
+ *
+ * @param parties the parties that the fault concerns
+ * @param sentence the event in words; empty if the fault only stops and starts processes, whose
+ *     changes are in the trace
+ * @param lies whether the fault falsifies messages or disks, which has effects after its end, too
+ */
+public record FaultDescription(
+        FaultType type, List<NodeId> parties, String sentence, boolean lies) {
+    /** For a fault without a sentence of its own. */
+    static FaultDescription of(boolean began, String what) {
+        return new FaultDescription(
+                FaultType.OTHER,
+                List.of(),
+                (began ? "A fault began: " : "A fault ended: ") + what + ".",
+                false);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.anachron.trace;
+
+/** What a fault does, for code that treats some faults differently from others. */
+public enum FaultType {
+    PARTITION("partition"),
+    LOSS("loss of messages"),
+    DELAY("delay"),
+    JAM("jam"),
+    HOLD("jam"),
+    REORDERING("reordering"),
+    DUPLICATION("duplication"),
+    CORRUPTION("corruption"),
+    BANDWIDTH("limit of bandwidth"),
+    SPARING("sparing of messages"),
+    CRASH("crash"),
+    POWER_CUT("power cut"),
+    RESTART("restart"),
+    ROLLING_RESTART("rolling restart"),
+    UPGRADE("upgrade"),
+    PAUSE("pause"),
+    GARBAGE_COLLECTION("garbage collection"),
+    SLOWNESS("slowness"),
+    FAILOVERS("series of failovers"),
+    TIMEOUT("early time-out"),
+    DISK("disk fault"),
+    CLOCK("clock fault"),
+    BYZANTINE("treason"),
+    TRANSFER("hand-over"),
+    MEMBERSHIP("addition of a node"),
+    REMOVAL("removal of a node"),
+    /** A fault that does not say. */
+    OTHER("fault");
+
+    private final String noun;
+
+    FaultType(String noun) {
+        this.noun = noun;
+    }
+
+    /** Its name in a sentence, without an article. */
+    public String noun() {
+        return noun;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.anachron.trace;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.trace.TraceEvent.Insight;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time from one event to another.
+ *
+ * @param ended null if it lasted to the end of the run
+ */
+public record Span<E extends Insight>(E began, @Nullable Insight ended) {
+    public long fromNanos() {
+        return began.atNanos();
+    }
+
+    /** {@link SimTime#NEVER} if it lasted to the end of the run. */
+    public long toNanos() {
+        return ended == null ? SimTime.NEVER : ended.atNanos();
+    }
+
+    /** Whether this change of a process ended it. */
+    public boolean endedBy(ProcessChanged.Change change) {
+        return ended instanceof ProcessChanged changed && changed.change() == change;
+    }
+
+    /** Whether it lasted after all events of this instant. */
+    public boolean contains(long nanos) {
+        return fromNanos() <= nanos && nanos < toNanos();
+    }
+
+    /** How much of the time between two moments it took. */
+    public long overlapNanos(long sinceNanos, long untilNanos) {
+        return Math.max(0, Math.min(toNanos(), untilNanos) - Math.max(fromNanos(), sinceNanos));
+    }
+}

@@ -1,0 +1,19 @@
+package dev.anachron.explain;
+
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict.Evidence;
+import java.util.List;
+import dev.anachron.check.Verdict;
+/** Stories in words, for tests that make no other runs. */
+public final class Stories {
+    private Stories() {}
+
+    /** The story of a verdict, without the remark about its cause. */
+    public static List<Evidence> of(String subject, Verdict verdict, Dossier run) {
+        return of(subject, verdict, run, Causes.UNKNOWN);
+    }
+
+    static List<Evidence> of(String subject, Verdict verdict, Dossier run, Causes causes) {
+        return new Narrator(run).sentences(Explanation.of(subject, verdict, run, causes).stream().filter(claim -> !(claim instanceof Conclusion.Cause)).toList());
+    }
+}
