@@ -1,5 +1,5 @@
 /**
- * @fileoverview What the page's scripts find there and do not define: their data, which dev.anachron.film.Film and
+ * @fileoverview What the page's scripts find there and do not define: their data, which dev.anachron.player.Film and
  * dev.anachron.browser.Embedded write, D3, and what the compiler's own list of browser interfaces lacks.
  * @externs
  */
@@ -83,7 +83,7 @@ var FilmGrip;
 var FilmInterior;
 
 /**
- * One variant's run: dev.anachron.film.Film, its columns summed up.
+ * One variant's run: dev.anachron.player.Film, its columns summed up.
  *
  * @constructor
  */

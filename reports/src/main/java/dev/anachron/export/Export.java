@@ -1,7 +1,7 @@
 package dev.anachron.export;
 
 import dev.anachron.engine.Run;
-import dev.anachron.write.Content;
+import dev.anachron.result.Content;
 
 /**
  * A format for runs.

@@ -1,6 +1,6 @@
 package dev.anachron.export;
 
-import dev.anachron.write.HistoryEdn;
+import dev.anachron.result.HistoryEdn;
 
 import java.util.List;
 

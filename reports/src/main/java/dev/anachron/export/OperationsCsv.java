@@ -5,7 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
-import dev.anachron.write.Content;
+import dev.anachron.result.Content;
 
 import java.util.List;
 import java.util.stream.Collectors;

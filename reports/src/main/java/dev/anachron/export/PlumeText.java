@@ -6,7 +6,7 @@ import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-import dev.anachron.write.Content;
+import dev.anachron.result.Content;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.anachron.export;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-import dev.anachron.json.JsonArray;
-import dev.anachron.json.JsonObject;
-import dev.anachron.write.Content;
+import dev.anachron.result.Content;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -3,12 +3,12 @@ package dev.anachron.export;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.engine.Run;
+import dev.anachron.result.Content;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.write.Content;
 
 import java.io.IOException;
 import java.io.Writer;

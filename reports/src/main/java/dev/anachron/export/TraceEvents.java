@@ -1,9 +1,10 @@
 package dev.anachron.export;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.codec.json.JsonObject;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
-import dev.anachron.json.JsonObject;
+import dev.anachron.result.Content;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -11,7 +12,6 @@ import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.write.Content;
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;

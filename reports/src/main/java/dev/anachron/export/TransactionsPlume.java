@@ -7,7 +7,7 @@ import dev.anachron.check.txn.Recorded;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-import dev.anachron.write.Content;
+import dev.anachron.result.Content;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package dev.anachron.page;
 
-import dev.anachron.chart.Chart;
-import dev.anachron.chart.Charts;
-import dev.anachron.chart.Comparison;
-import dev.anachron.chart.Comparisons;
 import dev.anachron.page.VariantView.Picture;
+import dev.anachron.picture.chart.Chart;
+import dev.anachron.picture.chart.Charts;
+import dev.anachron.picture.chart.Comparison;
+import dev.anachron.picture.chart.Comparisons;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 

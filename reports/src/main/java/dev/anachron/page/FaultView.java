@@ -1,8 +1,8 @@
 package dev.anachron.page;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.diagram.TimeSpan;
 import dev.anachron.engine.Run;
+import dev.anachron.picture.diagram.TimeSpan;
 import dev.anachron.report.FaultEffects;
 
 import java.util.List;

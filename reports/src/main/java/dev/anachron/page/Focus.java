@@ -6,16 +6,16 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.diagram.Highlights;
-import dev.anachron.diagram.TimeSpan;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.page.VariantView.Why;
+import dev.anachron.picture.diagram.Highlights;
+import dev.anachron.picture.diagram.TimeSpan;
+import dev.anachron.picture.summary.PictureSubject;
+import dev.anachron.picture.summary.PictureSubject.Feat;
+import dev.anachron.picture.summary.PictureSubject.Kind;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.scene.Plot;
-import dev.anachron.scene.Plot.Feat;
-import dev.anachron.scene.Plot.Kind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +57,7 @@ record Focus(
      * The violation that answers the scenario's question. If the variant's mark is good, only a
      * violation that the scenario expects is shown.
      */
-    static Optional<Focus> of(Judged judged, Subject subject, Mark mark) {
+    static Optional<Focus> of(Judged judged, Subject subject, VariantHeadline mark) {
         return of(judged, subject)
                 .filter(focus ->
                         !mark.good() || judged.expectsBroken(focus.finding().checker()));
@@ -80,7 +80,7 @@ record Focus(
      * one of them explains it better.
      */
     private static Optional<Finding> counted(Judged judged, Subject subject) {
-        Set<Integer> errors = Alike.counted(judged.dossier(), subject.name());
+        Set<Integer> errors = SimilarViolations.counted(judged.dossier(), subject.name());
         boolean told = judged.mostTelling()
                 .filter(finding -> judged.explains(finding))
                 .filter(finding ->
@@ -88,7 +88,7 @@ record Focus(
                 .isPresent();
         return told || errors.isEmpty()
                 ? Optional.empty()
-                : Alike.example(judged.dossier(), subject.name())
+                : SimilarViolations.example(judged.dossier(), subject.name())
                         .map(example -> new Finding(
                                 subject.name(),
                                 subject.words(),
@@ -101,7 +101,8 @@ record Focus(
 
     private static Focus of(Finding finding, Judged judged) {
         List<Operation> proof = judged.proof(finding);
-        if (!Alike.counted(judged.dossier(), finding.checker()).isEmpty() && !proof.isEmpty()) {
+        if (!SimilarViolations.counted(judged.dossier(), finding.checker()).isEmpty()
+                && !proof.isEmpty()) {
             Operation last = proof.get(proof.size() - 1);
             Operation before = proof.stream()
                     .filter(one -> !one.isRead() && !one.equals(last))
@@ -158,20 +159,23 @@ record Focus(
     }
 
     /** The subject of the run's picture; without a focus, a run without an error. */
-    static Plot plot(Judged judged, @Nullable Focus focus, Why told, Subject subject, Mark mark) {
-        if (Pictured.ofWholeRun(subject)) {
-            return Pictured.wholeRun(judged, subject);
+    static PictureSubject plot(
+            Judged judged, @Nullable Focus focus, Why told, Subject subject, VariantHeadline mark) {
+        if (SubjectSelector.ofWholeRun(subject)) {
+            return SubjectSelector.wholeRun(judged, subject);
         }
         if (focus == null) {
-            return Pictured.typical(judged, subject);
+            return SubjectSelector.typical(judged, subject);
         }
         Operation wrong = focus.wrong();
         if (wrong == null) {
-            List<Feat> feats = Pictured.feats(focus.finding());
-            return feats.isEmpty() ? Pictured.typical(judged, subject) : Plot.of(feats);
+            List<Feat> feats = SubjectSelector.feats(focus.finding());
+            return feats.isEmpty()
+                    ? SubjectSelector.typical(judged, subject)
+                    : PictureSubject.of(feats);
         }
         long since = told.steps().isEmpty() ? 0 : told.steps().get(0).atNanos();
-        Kind kind = Alike.kind(judged.dossier(), focus, wrong);
+        Kind kind = SimilarViolations.kind(judged.dossier(), focus, wrong);
         Operation missed = kind == Kind.IMPOSSIBLE ? contradicted(judged, focus) : focus.missed();
         // The number in the picture is the one in the mark, if both count the same errors.
         boolean counted = mark.wrong()
@@ -185,7 +189,7 @@ record Focus(
                         .max(Comparator.comparing(Operation::returnedNanos))
                         .orElse(wrong)
                 : wrong;
-        return new Plot(
+        return new PictureSubject(
                 kind,
                 last.id(),
                 missed == null ? -1 : missed.id(),
@@ -210,7 +214,7 @@ record Focus(
 
     /** The operations that the timelines of a run emphasise. */
     static Highlights highlights(Dossier dossier, @Nullable Focus focus) {
-        SortedSet<Integer> stale = new TreeSet<>(Alike.of(dossier, focus));
+        SortedSet<Integer> stale = new TreeSet<>(SimilarViolations.of(dossier, focus));
         SortedMap<Integer, String> labels = new TreeMap<>();
         Highlights.Arrow arrow = null;
         if (focus != null && focus.wrong() != null) {

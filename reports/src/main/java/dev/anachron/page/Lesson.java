@@ -58,11 +58,13 @@ public record Lesson(List<Question> questions) {
      * The author's questions, if the variant met its expectations; otherwise one about the decisive
      * moment.
      */
-    static Lesson of(Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept, Told told) {
+    static Lesson of(
+            Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept, Told told) {
         boolean written = judged.variant().changes().isEmpty();
         String name = written ? "" : judged.variant().name();
         List<Question> own = told.questions().stream()
-                .filter(question -> question.variant().equals(name) && Spoken.bearsOut(judged))
+                .filter(question ->
+                        question.variant().equals(name) && AuthorTemplates.bearsOut(judged))
                 .map(question -> own(question, judged, focus, why, kept))
                 .toList();
         return own.isEmpty()
@@ -71,7 +73,11 @@ public record Lesson(List<Question> questions) {
     }
 
     private static Question own(
-            Told.Question question, Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept) {
+            Told.Question question,
+            Judged judged,
+            @Nullable Focus focus,
+            Why why,
+            @Nullable Finding kept) {
         Optional<Question> decisive = decisive(judged, focus, why, kept);
         long stop = question.atNanos() >= 0
                 ? question.atNanos()
@@ -93,7 +99,8 @@ public record Lesson(List<Question> questions) {
                 stopNanos + 1, Math.min(judged.run().simulatedNanos(), stopNanos + LONGEST_NANOS));
     }
 
-    private static Optional<Question> decisive(Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept) {
+    private static Optional<Question> decisive(
+            Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept) {
         if (focus != null) {
             return Optional.of(broken(judged, focus, why));
         }

@@ -1,9 +1,9 @@
 package dev.anachron.page;
 
-import dev.anachron.chart.Chart;
-import dev.anachron.film.Film;
-import dev.anachron.film.FilmText;
 import dev.anachron.page.VariantView.Reference;
+import dev.anachron.picture.chart.Chart;
+import dev.anachron.player.Film;
+import dev.anachron.player.FilmText;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import java.util.List;
@@ -30,7 +30,7 @@ public record PageView(
         Subject subject,
         Reply reply,
         SidesView sides,
-        Pictured.Choice pictured) {
+        SubjectSelector.Choice pictured) {
 
     /**
      * The greatest number of events in the page, for all variants together. More would make it slow
@@ -134,7 +134,7 @@ public record PageView(
                             events,
                             report.scenario().told(),
                             saved);
-                    Mark mark = Mark.of(judged, subject, report);
+                    VariantHeadline mark = VariantHeadline.of(judged, subject, report);
                     return VariantView.of(judged, scene, promise, subject, mark, reference, films);
                 })
                 .toList();
@@ -158,7 +158,7 @@ public record PageView(
                 subject,
                 reply,
                 SidesView.of(report),
-                Pictured.choice(report, subject, variants));
+                SubjectSelector.choice(report, subject, variants));
     }
 
     private static Badge met(Report report) {
@@ -173,7 +173,8 @@ public record PageView(
     /** The decisive moment of the first variant that broke a promise. */
     private static @Nullable Reference reference(Report report, Subject subject) {
         for (Judged judged : report.variants()) {
-            Optional<Focus> focus = Focus.of(judged, subject, Mark.of(judged, subject, report));
+            Optional<Focus> focus =
+                    Focus.of(judged, subject, VariantHeadline.of(judged, subject, report));
             if (focus.isPresent()) {
                 return new Reference(
                         judged.variant(),

@@ -58,7 +58,7 @@ public record Reply(String word, List<Part> parts, String more) {
         if (report.variants().isEmpty()) {
             return new Reply("", List.of(new Part("Nothing ran.", "")), "");
         }
-        List<Part> spoken = Spoken.of(report, subject);
+        List<Part> spoken = AuthorTemplates.of(report, subject);
         return spoken.isEmpty() ? derived(report, subject) : apart(spoken);
     }
 
@@ -75,7 +75,7 @@ public record Reply(String word, List<Part> parts, String more) {
     }
 
     /** Variants with the same outcome. */
-    private record Group(Mark mark, List<String> names) {}
+    private record Group(VariantHeadline mark, List<String> names) {}
 
     /**
      * One sentence for each result, with the variants that had it. Variants with errors come first.
@@ -83,7 +83,7 @@ public record Reply(String word, List<Part> parts, String more) {
     private static Reply derived(Report report, Subject subject) {
         Map<String, Group> groups = new LinkedHashMap<>();
         for (Judged judged : report.variants()) {
-            Mark mark = Mark.of(judged, subject, report);
+            VariantHeadline mark = VariantHeadline.of(judged, subject, report);
             groups.computeIfAbsent(mark.brief(), brief -> new Group(mark, new ArrayList<>()))
                     .names()
                     .add(judged.variant().name());
@@ -94,7 +94,7 @@ public record Reply(String word, List<Part> parts, String more) {
         boolean counts = Phrases.counts(subject.name());
         List<Part> parts = new ArrayList<>();
         for (Group group : ordered) {
-            Mark mark = group.mark();
+            VariantHeadline mark = group.mark();
             boolean first = parts.isEmpty();
             boolean none = !first && counts && mark.value().equals("0");
             parts.add(new Part(first ? "" : "; ", ""));
@@ -106,7 +106,7 @@ public record Reply(String word, List<Part> parts, String more) {
             }
         }
         parts.add(new Part(".", ""));
-        Mark written = Mark.of(report.variants().get(0), subject, report);
+        VariantHeadline written = VariantHeadline.of(report.variants().get(0), subject, report);
         return new Reply(word(report, written), parts, "");
     }
 
@@ -114,7 +114,7 @@ public record Reply(String word, List<Part> parts, String more) {
      * The author's own Yes, if this run errs like the one that the author knew. Without an author, a question may be about
      * something good. One run in which something happens answers only the question whether it can happen.
      */
-    private static String word(Report report, Mark written) {
+    private static String word(Report report, VariantHeadline written) {
         boolean can = report.scenario().question().toLowerCase(Locale.ROOT).startsWith("can ");
         Judged first = report.variants().get(0);
         boolean demonstrates = first.variant().expectations().stream()

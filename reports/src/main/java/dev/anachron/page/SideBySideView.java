@@ -1,10 +1,10 @@
 package dev.anachron.page;
 
-import dev.anachron.figure.Aligned;
-import dev.anachron.figure.Figure;
 import dev.anachron.page.VariantView.MeasureView;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.page.VariantView.VerdictView;
+import dev.anachron.picture.model.Aligned;
+import dev.anachron.picture.model.Figure;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

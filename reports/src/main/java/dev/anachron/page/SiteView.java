@@ -1,8 +1,8 @@
 package dev.anachron.page;
 
-import dev.anachron.figure.Figure;
 import dev.anachron.page.VariantView.Picture;
-import dev.anachron.render.Png;
+import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.render.Png;
 
 import java.util.ArrayList;
 import java.util.Base64;

@@ -27,7 +27,7 @@ public record VariantRow(
         String elections,
         Badge safety,
         List<Expected> expectations,
-        Mark mark,
+        VariantHeadline mark,
         TransactionCost transactions) {
     /** The first sentences of a story may have this many characters. */
     private static final int OPENING = 95;
@@ -90,7 +90,7 @@ public record VariantRow(
         return !List.of("0", Texts.NOTHING).contains(elections);
     }
 
-    static VariantRow of(Judged judged, String anchor, String promise, Mark mark) {
+    static VariantRow of(Judged judged, String anchor, String promise, VariantHeadline mark) {
         return new VariantRow(
                 anchor,
                 judged.variant().name(),

@@ -2,22 +2,23 @@ package dev.anachron.page;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
-import dev.anachron.chart.Chart;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Waits;
-import dev.anachron.diagram.Highlights;
-import dev.anachron.diagram.OperationTimeline;
-import dev.anachron.diagram.TimeSpan;
 import dev.anachron.engine.Run;
-import dev.anachron.figure.Figure;
-import dev.anachron.film.Camera;
-import dev.anachron.film.Film;
-import dev.anachron.film.Recording;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-import dev.anachron.render.Svg;
+import dev.anachron.picture.chart.Chart;
+import dev.anachron.picture.diagram.Highlights;
+import dev.anachron.picture.diagram.OperationTimeline;
+import dev.anachron.picture.diagram.TimeSpan;
+import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.summary.SummaryPicture;
+import dev.anachron.player.Film;
+import dev.anachron.player.FilmRecorder;
+import dev.anachron.player.Recording;
 import dev.anachron.report.BlameText;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
@@ -27,7 +28,6 @@ import dev.anachron.report.Steps;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Told;
-import dev.anachron.scene.Glance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -49,7 +49,7 @@ public record VariantView(
         List<MeasureView> measures,
         String hash,
         String film,
-        Glance glance,
+        SummaryPicture glance,
         Lesson lesson) {
 
     /** Whether a timeline has an element with this class. */
@@ -199,7 +199,7 @@ public record VariantView(
             Scene scene,
             String promise,
             Subject subject,
-            Mark mark,
+            VariantHeadline mark,
             @Nullable Reference reference,
             Function<Film, String> films) {
         Focus focus = Focus.of(judged, subject, mark).orElse(null);
@@ -207,11 +207,12 @@ public record VariantView(
                 ? why(judged, focus)
                 : mark.wrong()
                         ? unpromised(judged, subject, mark)
-                        : Held.why(judged, reference, promise, mark);
+                        : WhyItHeld.why(judged, reference, promise, mark);
         Why why = Steps.captioned(judged)
                 ? Captions.among(told, judged)
-                : focus == null ? told : Before.with(judged, focus, told);
-        Recording recording = Camera.record(judged, Direction.cues(judged, focus, why, scene));
+                : focus == null ? told : PrecedingAnswer.with(judged, focus, told);
+        Recording recording =
+                FilmRecorder.record(judged, HighlightSelector.cues(judged, focus, why, scene));
         return new VariantView(
                 VariantRow.of(judged, scene.anchor(), promise, mark),
                 story(judged),
@@ -227,8 +228,14 @@ public record VariantView(
                 measures(judged),
                 judged.run().trace().hash(),
                 films.apply(recording.film()),
-                Glance.of(recording, Focus.plot(judged, focus, told, subject, mark), mark.wrong()),
-                Lesson.of(judged, focus, told, Held.kept(judged, reference, promise).orElse(null), scene.told()));
+                SummaryPicture.of(
+                        recording, Focus.plot(judged, focus, told, subject, mark), mark.wrong()),
+                Lesson.of(
+                        judged,
+                        focus,
+                        told,
+                        WhyItHeld.kept(judged, reference, promise).orElse(null),
+                        scene.told()));
     }
 
     /**
@@ -312,7 +319,7 @@ public record VariantView(
     }
 
     /** The explanation of an error that breaks no promise. */
-    private static Why unpromised(Judged judged, Subject subject, Mark mark) {
+    private static Why unpromised(Judged judged, Subject subject, VariantHeadline mark) {
         boolean kept = judged.findings().stream()
                 .noneMatch(finding -> finding.verdict().status() == Status.INVALID);
         String heading = subject.name() + ": " + Texts.closed(mark.brief());

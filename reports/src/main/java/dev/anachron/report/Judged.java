@@ -1,33 +1,27 @@
 package dev.anachron.report;
 
+import dev.anachron.base.Command;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Limit;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.clock.ClockSteps;
+import dev.anachron.check.measure.EmptyReads;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Explanation;
 import dev.anachron.explain.Narrator;
-import dev.anachron.check.measure.Waits;
-import dev.anachron.base.Command;
-import dev.anachron.base.NodeId;
-import dev.anachron.check.Checkers;
-import dev.anachron.check.Dossier;
-import dev.anachron.check.Limit;
-import dev.anachron.check.Verdict;
-import dev.anachron.check.clock.Letters;
-import dev.anachron.check.coordination.Wakings;
-import dev.anachron.check.invariant.Roles;
-import dev.anachron.check.measure.EmptyReads;
-import dev.anachron.check.txn.IsolationChecker;
-import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Fact;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -93,7 +87,6 @@ public record Judged(
             Odds odds) {
         this(variant, run, dossier, findings, measures, expectations, blame, odds, Map.of());
     }
-
 
     /**
      * The verdict of a checker.
@@ -174,7 +167,8 @@ public record Judged(
     /** Those of {@link #limits} with a story: missing, late or empty answers, and answers older than an expectation allows. */
     public List<Finding> unanswered() {
         return limits().stream()
-                .filter(finding -> isEmpty(finding) || (isUnmet(finding) && !proof(finding).isEmpty())
+                .filter(finding -> isEmpty(finding)
+                        || (isUnmet(finding) && !proof(finding).isEmpty())
                         || (Waits.isAbout(finding.checker())
                                 && Waits.hasStory(finding.checker(), dossier)))
                 .toList();
@@ -186,7 +180,9 @@ public record Judged(
 
     /** Whether the variant expects the promise to hold. */
     private boolean isUnmet(Finding finding) {
-        return expectations.stream().anyMatch(one -> !one.met() && one.expectation().subject().equals(finding.checker()));
+        return expectations.stream()
+                .anyMatch(
+                        one -> !one.met() && one.expectation().subject().equals(finding.checker()));
     }
 
     /** Every finding with a story. */
@@ -201,19 +197,22 @@ public record Judged(
     public boolean explains(Finding finding) {
         return finding.verdict().status() == Verdict.Status.INVALID
                 && (EXPLAINED.contains(finding.checker())
-                        || expectsBroken(finding.checker()) || isUnmet(finding)
+                        || expectsBroken(finding.checker())
+                        || isUnmet(finding)
                         || IsolationChecker.judges(run.history()));
     }
 
     /** The causes of the finding, as far as they are known. */
     public Causes causes(Finding finding) {
-        return needs.getOrDefault(finding.checker(), new Causes(List.of(), false, run::hadEffect, run::planned));
+        return needs.getOrDefault(
+                finding.checker(), new Causes(List.of(), false, run::hadEffect, run::planned));
     }
 
     /** The greatest violation of the promise, if the story is about the first one. */
     public Optional<Verdict.Evidence> largest(Finding finding) {
         return explains(finding)
-                ? Explanation.largest(finding.verdict(), dossier).map(new Narrator(dossier)::sentence)
+                ? Explanation.largest(finding.verdict(), dossier)
+                        .map(new Narrator(dossier)::sentence)
                 : Optional.empty();
     }
 
@@ -222,17 +221,19 @@ public record Judged(
         return new Narrator(dossier).sentences(claims(finding));
     }
 
-
     /**
      * What happened to the clients of a coordination service, or to the letters of logical clocks; empty for others, and
      * if this is already the story of a finding.
      */
     public List<Verdict.Evidence> chronicle() {
-        if (explained().stream().anyMatch(finding -> Explanation.isAboutSessions(finding.checker(), dossier))) {
+        if (explained().stream()
+                .anyMatch(finding -> Explanation.isAboutSessions(finding.checker(), dossier))) {
             return List.of();
         }
-        List<Verdict.Evidence> letters = Letters.of(dossier);
-        return letters.isEmpty() ? new Narrator(dossier).sentences(Explanation.ofSessions(dossier)) : letters;
+        List<Verdict.Evidence> letters = ClockSteps.of(dossier);
+        return letters.isEmpty()
+                ? new Narrator(dossier).sentences(Explanation.ofSessions(dossier))
+                : letters;
     }
 
     /** The story as data. */
@@ -280,7 +281,7 @@ public record Judged(
                 .filter(f -> !f.verdict().evidence().isEmpty());
         return Stream.concat(broken, limits().stream())
                 .min(Comparator.comparing((Finding f) -> !isUnmet(f))
-.thenComparing(f -> !expectsBroken(f.checker()))
+                        .thenComparing(f -> !expectsBroken(f.checker()))
                         .thenComparing(f -> !Waits.isAbout(f.checker()))
                         .thenComparing(f -> !f.checker().equals("linearizable")));
     }

@@ -100,7 +100,9 @@ public final class Steps {
                 .collect(Collectors.toSet());
         List<Told> all = new ArrayList<>();
         for (Told step : of(judged)) {
-            if (story.stream().anyMatch(told -> told.atNanos() == step.atNanos() && told.text().equals(step.text()))) {
+            if (story.stream()
+                    .anyMatch(told ->
+                            told.atNanos() == step.atNanos() && told.text().equals(step.text()))) {
                 continue; // a fault may be part of both
             }
             if (!known.contains(step.operation())) {

@@ -2,9 +2,9 @@ package dev.anachron.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.chart.SampleMessages;
-import dev.anachron.chart.SampleRuns;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.picture.chart.SampleMessages;
+import dev.anachron.picture.chart.SampleRuns;
 import org.junit.jupiter.api.Test;
 
 /** What is counted and what is promised are two things; where they differ, both are said. */

@@ -2,14 +2,14 @@ package dev.anachron.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.chart.SampleElections;
-import dev.anachron.chart.SampleRuns;
+import dev.anachron.picture.chart.SampleElections;
+import dev.anachron.picture.chart.SampleRuns;
+import dev.anachron.picture.summary.SummaryPicture;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Scenario;
-import dev.anachron.scene.Glance;
 import dev.anachron.sweep.Share;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -92,7 +92,7 @@ class ReportPageTest {
     @Test
     void aVariantWithoutAViolationShowsWhatHappenedInstead() {
         assertThat(SampleReport.PAGE.variants().get(1).glance().captions())
-                .extracting(Glance.Caption::text)
+                .extracting(SummaryPicture.Caption::text)
                 .contains("c1 gets no answer");
     }
 

@@ -2,10 +2,10 @@ package dev.anachron.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.chart.SampleRuns;
-import dev.anachron.figure.Figure;
 import dev.anachron.page.SideBySideView.Parting;
 import dev.anachron.page.SideBySideView.Row;
+import dev.anachron.picture.chart.SampleRuns;
+import dev.anachron.picture.model.Figure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.anachron.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.chart.SampleMessages;
-import dev.anachron.chart.SampleRuns;
 import dev.anachron.page.SiteView.Entry;
+import dev.anachron.picture.chart.SampleMessages;
+import dev.anachron.picture.chart.SampleRuns;
 import dev.anachron.report.Judged;
 import java.util.List;
 import java.util.stream.Stream;

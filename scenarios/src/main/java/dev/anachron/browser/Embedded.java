@@ -1,7 +1,7 @@
 package dev.anachron.browser;
 
-import dev.anachron.json.JsonArray;
-import dev.anachron.json.JsonObject;
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
 import dev.anachron.load.Exercise;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Knob;

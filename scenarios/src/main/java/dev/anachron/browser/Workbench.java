@@ -1,10 +1,9 @@
 package dev.anachron.browser;
 
 import dev.anachron.cli.Shell;
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
 import dev.anachron.engine.Simulation;
-import dev.anachron.film.FilmJson;
-import dev.anachron.json.JsonArray;
-import dev.anachron.json.JsonObject;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Knob;
 import dev.anachron.load.Loaded;
@@ -17,11 +16,12 @@ import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.Subject;
 import dev.anachron.page.VariantView;
+import dev.anachron.player.FilmJson;
 import dev.anachron.report.Report;
+import dev.anachron.result.ResultJson;
 import dev.anachron.run.Attempt;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
-import dev.anachron.write.ResultJson;
 
 import java.util.List;
 import java.util.function.UnaryOperator;

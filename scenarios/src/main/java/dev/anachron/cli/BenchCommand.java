@@ -1,14 +1,14 @@
 package dev.anachron.cli;
 
 import dev.anachron.base.Digits;
-import dev.anachron.json.JsonArray;
-import dev.anachron.json.JsonObject;
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.result.MadeBy;
 import dev.anachron.run.bench.Benchmark;
 import dev.anachron.run.bench.Measured;
 import dev.anachron.run.bench.SweepTiming;
 import dev.anachron.run.bench.SweepTiming.Scaling;
 import dev.anachron.run.bench.Timing;
-import dev.anachron.write.MadeBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -76,7 +76,8 @@ final class BlameCommand implements Callable<Integer> {
         line("  " + BlameText.of(blame));
         for (int suspect = 0; suspect < blame.suspects().size(); suspect++) {
             int one = suspect;
-            boolean always = blame.enough().stream().allMatch(way -> way.isEmpty() || way.contains(one));
+            boolean always =
+                    blame.enough().stream().allMatch(way -> way.isEmpty() || way.contains(one));
             String role = !blame.needs(suspect) ? "innocent " : always ? "needed   " : "one of   ";
             line("    " + role + " " + told(blame.suspects().get(suspect).fault()));
         }

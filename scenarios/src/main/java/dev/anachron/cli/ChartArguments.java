@@ -1,7 +1,7 @@
 package dev.anachron.cli;
 
 import dev.anachron.load.Nearest;
-import dev.anachron.write.Rendering;
+import dev.anachron.result.Rendering;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,8 +1,8 @@
 package dev.anachron.cli;
 
+import dev.anachron.result.StoredResult;
+import dev.anachron.result.WholeFile;
 import dev.anachron.run.Comparison;
-import dev.anachron.write.StoredResult;
-import dev.anachron.write.WholeFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.anachron.cli;
 
+import dev.anachron.result.TraceLine;
 import dev.anachron.run.Judgement;
-import dev.anachron.run.Parting;
-import dev.anachron.write.TraceLine;
+import dev.anachron.run.TraceDivergence;
 
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class ComparisonText {
      * @param first the hash of A
      * @param second the hash of B
      */
-    void traces(Optional<Parting> parting, String first, String second) {
+    void traces(Optional<TraceDivergence> parting, String first, String second) {
         if (parting.isPresent()) {
             line("  traces: "
                     + terminal.bold(

@@ -1,7 +1,7 @@
 package dev.anachron.cli;
 
-import dev.anachron.write.KeptTest;
-import dev.anachron.write.StoredResult;
+import dev.anachron.result.KeptTest;
+import dev.anachron.result.StoredResult;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

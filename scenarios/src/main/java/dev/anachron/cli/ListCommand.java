@@ -1,7 +1,7 @@
 package dev.anachron.cli;
 
-import dev.anachron.json.JsonArray;
-import dev.anachron.json.JsonObject;
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
 import dev.anachron.library.Library;
 import dev.anachron.load.Heading;
 import dev.anachron.load.Nearest;

@@ -1,7 +1,7 @@
 package dev.anachron.cli;
 
 import dev.anachron.protocol.Protocols;
-import dev.anachron.write.CannotWriteException;
+import dev.anachron.result.CannotWriteException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

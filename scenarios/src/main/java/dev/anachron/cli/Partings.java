@@ -1,7 +1,7 @@
 package dev.anachron.cli;
 
-import dev.anachron.run.Parting;
-import dev.anachron.write.TraceLine;
+import dev.anachron.result.TraceLine;
+import dev.anachron.run.TraceDivergence;
 
 import java.util.List;
 
@@ -21,7 +21,7 @@ final class Partings {
         this.second = second;
     }
 
-    void print(Parting parting) {
+    void print(TraceDivergence parting) {
         int width = Math.max(first.length(), second.length());
         String shared = " ".repeat(width);
         parting.common().forEach(line -> line(shared, terminal.faint(line.toString())));
@@ -31,7 +31,7 @@ final class Partings {
 
     private void lines(String who, List<TraceLine> lines) {
         lines.forEach(line -> line(terminal.bold(who), line.toString()));
-        if (lines.size() < Parting.AHEAD) {
+        if (lines.size() < TraceDivergence.AHEAD) {
             line(terminal.bold(who), "(the trace ends here)");
         }
     }

@@ -1,9 +1,9 @@
 package dev.anachron.cli;
 
 import dev.anachron.load.Loaded;
+import dev.anachron.result.StoredResult;
 import dev.anachron.run.Regression;
 import dev.anachron.run.Replay;
-import dev.anachron.write.StoredResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

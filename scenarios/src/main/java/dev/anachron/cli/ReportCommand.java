@@ -1,11 +1,11 @@
 package dev.anachron.cli;
 
-import dev.anachron.write.Content;
-import dev.anachron.write.RenderedFiles;
-import dev.anachron.write.ReportJson;
-import dev.anachron.write.ResultFolder;
-import dev.anachron.write.StoredResult;
-import dev.anachron.write.WholeFile;
+import dev.anachron.result.Content;
+import dev.anachron.result.RenderedFiles;
+import dev.anachron.result.ReportJson;
+import dev.anachron.result.ResultFolder;
+import dev.anachron.result.StoredResult;
+import dev.anachron.result.WholeFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

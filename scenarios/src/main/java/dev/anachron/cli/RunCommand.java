@@ -4,21 +4,21 @@ import dev.anachron.library.OwnProtocols;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
-import dev.anachron.render.Pictures;
+import dev.anachron.picture.render.Pictures;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Rendering;
+import dev.anachron.result.ResultFolder;
+import dev.anachron.result.ResultJson;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
 import dev.anachron.run.cause.Blaming;
-import dev.anachron.run.cause.Futures;
 import dev.anachron.run.cause.Missing;
+import dev.anachron.run.cause.ResampledRuns;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.Rendering;
-import dev.anachron.write.ResultFolder;
-import dev.anachron.write.ResultJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -145,7 +145,7 @@ final class RunCommand implements Callable<Integer> {
     private Judged explained(Judged judged) {
         Judged blamed = blame || blameMessages ? Blaming.of(judged) : judged;
         Judged missed = blameMessages ? Missing.of(blamed) : blamed;
-        return odds ? Futures.of(missed) : missed;
+        return odds ? ResampledRuns.of(missed) : missed;
     }
 
     private String command(Loaded loaded, List<String> variants) {

@@ -1,9 +1,9 @@
 package dev.anachron.cli;
 
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
+import dev.anachron.result.WholeFile;
 import dev.anachron.run.cause.Shrink;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.Content;
-import dev.anachron.write.WholeFile;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,14 +4,14 @@ import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.SideBySideView;
 import dev.anachron.page.SideBySideView.Parting;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.ReportJson;
+import dev.anachron.result.StoredResult;
+import dev.anachron.result.TraceLine;
+import dev.anachron.result.WholeFile;
 import dev.anachron.run.Comparison;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.Content;
-import dev.anachron.write.DamagedResultException;
-import dev.anachron.write.ReportJson;
-import dev.anachron.write.StoredResult;
-import dev.anachron.write.TraceLine;
-import dev.anachron.write.WholeFile;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class SideBySide {
     }
 
     private Parting parting(Comparison comparison) {
-        Optional<dev.anachron.run.Parting> parting = comparison.parting();
+        Optional<dev.anachron.run.TraceDivergence> parting = comparison.parting();
         return new Parting(
                 name(comparison.first()),
                 name(comparison.second()),
@@ -59,7 +59,7 @@ final class SideBySide {
                                         : "Their events read the same.")));
     }
 
-    private List<String> told(dev.anachron.run.Parting parting, Comparison comparison) {
+    private List<String> told(dev.anachron.run.TraceDivergence parting, Comparison comparison) {
         List<String> told = new ArrayList<>();
         told.add("They first differ at " + TraceLine.instant(parting.atNanos()) + ", after "
                 + parting.event() + " identical events.");

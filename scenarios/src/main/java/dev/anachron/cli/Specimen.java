@@ -7,13 +7,13 @@ import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Rendering;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
 import dev.anachron.store.TraceStores;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.Rendering;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.anachron.cli;
 
-import dev.anachron.run.sweep.Enough;
 import dev.anachron.run.sweep.Limits;
+import dev.anachron.run.sweep.StoppingRule;
 import dev.anachron.sweep.Design.Part;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
@@ -47,7 +47,7 @@ final class SweepArguments {
             description = "Stop as soon as each probability is known to within P %% on either side;"
                     + " checked after every hundred seeds.")
     @Nullable
-    Enough enough;
+    StoppingRule enough;
 
     @Option(
             names = "--events",
@@ -72,8 +72,8 @@ final class SweepArguments {
         return new Limits(events, Math.multiplyExact(patience, 1_000 * MILLION));
     }
 
-    Enough enough() {
-        return enough == null ? Enough.NEVER : enough;
+    StoppingRule enough() {
+        return enough == null ? StoppingRule.NEVER : enough;
     }
 
     /** The option for use in a command; empty if it was not given. */
@@ -130,12 +130,12 @@ final class SweepArguments {
     }
 
     /** Reads {@code ±0.5%}. */
-    static final class EnoughConverter implements ITypeConverter<Enough> {
+    static final class EnoughConverter implements ITypeConverter<StoppingRule> {
         private static final Pattern PERCENT =
                 Pattern.compile("(?:±|\\+-|\\+/-)?(\\d{1,2}(?:\\.\\d{1,6})?) ?%");
 
         @Override
-        public Enough convert(String value) {
+        public StoppingRule convert(String value) {
             Matcher percent = PERCENT.matcher(value.strip());
             double half = percent.matches()
                     ? new BigDecimal(percent.group(1)).movePointLeft(2).doubleValue()
@@ -144,7 +144,7 @@ final class SweepArguments {
                 throw new TypeConversionException(
                         "'" + value + "' is no precision; expected for example ±0.5%");
             }
-            return new Enough(half);
+            return new StoppingRule(half);
         }
     }
 

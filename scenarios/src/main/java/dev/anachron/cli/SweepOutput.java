@@ -1,10 +1,10 @@
 package dev.anachron.cli;
 
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.SweepJson;
+import dev.anachron.result.WholeFile;
 import dev.anachron.run.sweep.SweepFiles;
 import dev.anachron.sweep.Summary;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.SweepJson;
-import dev.anachron.write.WholeFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package dev.anachron.cli;
 
 import dev.anachron.cli.TestCommand.Tried;
+import dev.anachron.result.JUnitXml.Outcome;
+import dev.anachron.result.JUnitXml.Suite;
+import dev.anachron.result.JUnitXml.Test;
+import dev.anachron.result.TraceLine;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Regression.Changed;
 import dev.anachron.run.Regression.Compared;
-import dev.anachron.write.JUnitXml.Outcome;
-import dev.anachron.write.JUnitXml.Suite;
-import dev.anachron.write.JUnitXml.Test;
-import dev.anachron.write.TraceLine;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

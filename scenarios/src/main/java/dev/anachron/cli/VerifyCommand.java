@@ -1,9 +1,9 @@
 package dev.anachron.cli;
 
 import dev.anachron.load.Loaded;
+import dev.anachron.result.TraceLine;
 import dev.anachron.run.FreshRun;
 import dev.anachron.run.Verification;
-import dev.anachron.write.TraceLine;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -88,7 +88,8 @@ final class Actions {
         }
         several |= !(asked instanceof Edn.Vec all && all.items().size() == 1);
         if (ended != null && ended.value() == null && MicroOperations.read(asked)) {
-            throw Said.expected(ended.place(), "a :value with what the transaction read");
+            throw OperationPayload.expected(
+                    ended.place(), "a :value with what the transaction read");
         }
         if (ended == null) {
             ids.addImplied(began, micro::keyOf);
@@ -115,7 +116,8 @@ final class Actions {
             value = numbered(balances);
         }
         if (!(value instanceof Edn.Fields map)) {
-            throw Said.expected(value, "a map of keys and numbers, such as {0 10, 1 10}");
+            throw OperationPayload.expected(
+                    value, "a map of keys and numbers, such as {0 10, 1 10}");
         }
         if (reads && map.entries().isEmpty()) {
             builder.addList(0, new int[0], 0); // otherwise it would look like a transfer
@@ -123,7 +125,7 @@ final class Actions {
         for (int i = 0; i < map.entries().size(); i += 2) {
             Edn number = map.entries().get(i + 1);
             if (!(number instanceof Edn.Num || number instanceof Edn.Nil)) {
-                throw Said.expected(number, "a whole number of 64 bits");
+                throw OperationPayload.expected(number, "a whole number of 64 bits");
             }
             builder.add(
                     reads ? Kind.READ : Kind.WRITE,
@@ -163,7 +165,7 @@ final class Actions {
         if (!Workloads.isPair(began.value())
                 || !(began.value() instanceof Edn.Vec tuple)
                 || !(tuple.items().get(1) instanceof Edn.Vec rows)) {
-            throw Said.expected(
+            throw OperationPayload.expected(
                     began.value() == null ? began.place() : began.value(),
                     "[key [id nil]] or [key [nil id]]");
         }

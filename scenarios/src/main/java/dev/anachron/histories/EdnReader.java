@@ -198,7 +198,8 @@ final class EdnReader {
                 throw new MalformedException(
                         key.line(),
                         key.column(),
-                        Said.shortened(key) + " for a second time in one map; expected it once");
+                        OperationPayload.shortened(key)
+                                + " for a second time in one map; expected it once");
             }
         }
         return items;

@@ -47,7 +47,7 @@ record Event(
                 throw new MalformedException(
                         key.line(),
                         key.column(),
-                        "the field " + Said.shortened(key) + notKeyword(key));
+                        "the field " + OperationPayload.shortened(key) + notKeyword(key));
             }
         }
         Edn error = map.get(":error");
@@ -106,7 +106,7 @@ record Event(
                 : new MalformedException(
                         process.line(),
                         process.column(),
-                        "process " + Said.shortened(process)
+                        "process " + OperationPayload.shortened(process)
                                 + "; expected the number or the name of one");
     }
 

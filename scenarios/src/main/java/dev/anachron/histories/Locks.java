@@ -95,13 +95,13 @@ record Locks(boolean leased, boolean owned) {
         return back && (fences || !byConnection);
     }
 
-    Command acquire(Said said) {
+    Command acquire(OperationPayload said) {
         return leased
                 ? new Command.Acquire(said.key())
                 : new Command.PutIfAbsent(said.key(), holder(said));
     }
 
-    Command release(Said said) {
+    Command release(OperationPayload said) {
         if (owned) {
             return new Command.CompareAndSet(said.key(), holder(said), Value.NIL);
         }
@@ -112,7 +112,7 @@ record Locks(boolean leased, boolean owned) {
                 said.key(), said.argument() instanceof Edn.Num number ? number.number() : 0);
     }
 
-    private Value holder(Said said) {
+    private Value holder(OperationPayload said) {
         return owned ? Values.of(said.argument()) : HELD;
     }
 

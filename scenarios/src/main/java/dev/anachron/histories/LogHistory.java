@@ -174,7 +174,8 @@ final class LogHistory {
             throw new MalformedException(
                     line,
                     column,
-                    "found " + error.strip() + " after the value " + Said.shortened(parts.get(3))
+                    "found " + error.strip() + " after the value "
+                            + OperationPayload.shortened(parts.get(3))
                             + "; expected one value."
                             + (separator == ',' ? EdnReader.NO_COMMA : ""));
         }

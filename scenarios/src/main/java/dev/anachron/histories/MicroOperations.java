@@ -86,13 +86,13 @@ final class MicroOperations {
             List<Edn> one = items(item);
             Kind kind = kind(one.get(0).name());
             if (kind == Kind.WRITE && asked == Workload.LIST_APPEND) {
-                throw Said.expected(
+                throw OperationPayload.expected(
                         one.get(0),
                         ":append, since --model " + Workload.LIST_APPEND.text() + " was given");
             } else if (kind == Kind.WRITE) {
                 shapes.writes(keyOf(one.get(1)), one.get(1), one.get(0));
             } else if (kind == Kind.APPEND && registers) {
-                throw Said.expected(
+                throw OperationPayload.expected(
                         one.get(0),
                         ":w, since --model " + Workload.REGISTERS.text() + " was given");
             } else if (kind == Kind.APPEND) {
@@ -112,7 +112,7 @@ final class MicroOperations {
         List<Edn> asked = items(began);
         List<Edn> answered = ended == null ? asked : items(ended);
         if (answered.size() != asked.size()) {
-            throw Said.expected(
+            throw OperationPayload.expected(
                     answered.isEmpty() ? began : answered.get(0),
                     "the " + asked.size() + " operations of the begin in line " + began.line());
         }
@@ -121,14 +121,14 @@ final class MicroOperations {
             List<Edn> one = items(answered.get(i));
             Kind kind = begun.isEmpty() ? null : kind(begun.get(0).name());
             if (kind == null || begun.size() < (kind.writes() ? 3 : 2) || begun.size() > 3) {
-                throw Said.expected(asked.get(i), EXPECTED);
+                throw OperationPayload.expected(asked.get(i), EXPECTED);
             }
             if (one.size() > 3) {
-                throw Said.expected(answered.get(i), EXPECTED);
+                throw OperationPayload.expected(answered.get(i), EXPECTED);
             }
             agree(begun, one, answered.get(i));
             if (one.size() < 3 && ended != null) {
-                throw Said.expected(
+                throw OperationPayload.expected(
                         answered.get(i), "[:r key value] with the value that was read, or nil");
             }
             Edn value = one.size() < 3 ? null : one.get(2);
@@ -145,7 +145,7 @@ final class MicroOperations {
         if (value instanceof Edn.Vec vec) {
             return vec.items();
         }
-        throw Said.expected(value, EXPECTED);
+        throw OperationPayload.expected(value, EXPECTED);
     }
 
     private static void agree(List<Edn> asked, List<Edn> answered, Edn place)
@@ -153,9 +153,9 @@ final class MicroOperations {
         int repeated = asked.get(0).name().startsWith("r") ? 2 : 3;
         for (int i = 0; i < repeated && asked != answered; i++) {
             if (answered.size() < repeated || !same(asked.get(i), answered.get(i))) {
-                throw Said.expected(
+                throw OperationPayload.expected(
                         place,
-                        "an operation as in the begin: " + Said.shortened(asked.get(i))
+                        "an operation as in the begin: " + OperationPayload.shortened(asked.get(i))
                                 + " in line " + asked.get(i).line());
             }
         }
@@ -199,7 +199,7 @@ final class MicroOperations {
 
     private int written(@Nullable Edn value) throws MalformedException {
         if (value instanceof Edn.Nil) {
-            throw Said.expected(value, "the value to write");
+            throw OperationPayload.expected(value, "the value to write");
         }
         return valueOf(value);
     }

@@ -4,8 +4,8 @@ import dev.anachron.base.Statement;
 import dev.anachron.check.txn.Recorded;
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.history.History;
+import dev.anachron.result.DamagedResultException;
 import dev.anachron.text.MalformedException;
-import dev.anachron.write.DamagedResultException;
 
 import java.io.BufferedReader;
 import java.io.IOException;

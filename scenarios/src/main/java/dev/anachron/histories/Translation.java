@@ -148,7 +148,7 @@ final class Translation {
     /** The name of an operation's object; empty if it is malformed, which its translation reports. */
     private String object(Recorded one) {
         try {
-            return Said.of(one, names).key();
+            return OperationPayload.of(one, names).key();
         } catch (MalformedException e) {
             return "";
         }
@@ -224,7 +224,7 @@ final class Translation {
                     throw new MalformedException(
                             one.place.line(), one.place.column(), type.refusal(one.function));
                 }
-                Said said = Said.of(one, names);
+                OperationPayload said = OperationPayload.of(one, names);
                 if (one.function == Function.DRAIN) {
                     drained(one, said);
                 } else {
@@ -259,7 +259,7 @@ final class Translation {
     }
 
     /** Adds one removal for each item that was removed together. */
-    private void drained(Recorded one, Said said) throws MalformedException {
+    private void drained(Recorded one, OperationPayload said) throws MalformedException {
         Edn result = said.result();
         if (result == null || result instanceof Edn.Nil) {
             add(one, new Command.Dequeue(NONE), one.outcome, Value.NIL);
@@ -270,13 +270,14 @@ final class Translation {
         }
     }
 
-    private void add(Recorded one, Command command, Said said) throws MalformedException {
+    private void add(Recorded one, Command command, OperationPayload said)
+            throws MalformedException {
         if (one.function == Function.DEQUEUE && ":empty".equals(one.error)) {
             add(one, command, Outcome.OK, Value.NIL);
             return;
         }
         boolean locks = one.function == Function.ACQUIRE || one.function == Function.RELEASE;
-        if (locks && one.outcome == Outcome.OK && Said.denied(said.result())) {
+        if (locks && one.outcome == Outcome.OK && OperationPayload.denied(said.result())) {
             add(one, command, Outcome.FAIL, Value.NIL);
             return;
         }
@@ -318,18 +319,19 @@ final class Translation {
      * Whether the condition was not met, which is an answer. A failure alone only means that
      * nothing happened.
      */
-    private static boolean refused(Recorded one, Said said) {
+    private static boolean refused(Recorded one, OperationPayload said) {
         if (!one.function.conditional() || one.outcome == Outcome.INFO) {
             return false;
         }
         if (one.outcome == Outcome.OK) {
-            return Said.denied(said.result()) && !Said.denied(said.argument());
+            return OperationPayload.denied(said.result())
+                    && !OperationPayload.denied(said.argument());
         }
         return (one.returned != null && one.returned.text().equals("false"))
                 || (one.error != null && DIFFERED.matcher(one.error).find());
     }
 
-    private Command command(Recorded one, Said said) throws MalformedException {
+    private Command command(Recorded one, OperationPayload said) throws MalformedException {
         String key = said.key();
         Edn argument = said.argument();
         return switch (said.function()) {
@@ -386,7 +388,7 @@ final class Translation {
     }
 
     /** The name of the queue for this item. */
-    private String itemKey(Said said, @Nullable Edn item) {
+    private String itemKey(OperationPayload said, @Nullable Edn item) {
         if (item == null || item instanceof Edn.Nil) {
             return NONE;
         }
@@ -401,7 +403,8 @@ final class Translation {
         return argument instanceof Edn.Nil ? 1 : Values.number(argument);
     }
 
-    private Value value(Recorded one, Said said, Command command) throws MalformedException {
+    private Value value(Recorded one, OperationPayload said, Command command)
+            throws MalformedException {
         if (one.outcome != Outcome.OK) {
             return Value.NIL;
         }

@@ -99,7 +99,7 @@ final class Values {
         } else if (edn instanceof Edn.Vec vec) {
             items = vec.items();
         } else {
-            throw Said.expected(edn, expected);
+            throw OperationPayload.expected(edn, expected);
         }
         List<T> each = new ArrayList<>(items.size());
         for (Edn item : items) {
@@ -112,13 +112,13 @@ final class Values {
         if (edn instanceof Edn.Num number) {
             return number.number();
         }
-        throw Said.expected(edn, "a whole number");
+        throw OperationPayload.expected(edn, "a whole number");
     }
 
     /** A written value, which must not be empty. */
     static Value written(Edn argument) throws MalformedException {
         if (argument instanceof Edn.Nil) {
-            throw Said.expected(argument, "the value to write");
+            throw OperationPayload.expected(argument, "the value to write");
         }
         return of(argument);
     }
@@ -156,6 +156,6 @@ final class Values {
             return new Command.CompareAndSet(
                     key, of(pair.items().get(0)), of(pair.items().get(1)));
         }
-        throw Said.expected(argument, "[expected new]");
+        throw OperationPayload.expected(argument, "[expected new]");
     }
 }

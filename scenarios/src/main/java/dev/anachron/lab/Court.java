@@ -12,13 +12,13 @@ import dev.anachron.load.Nearest;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Rendering;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.store.TraceStores;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.Rendering;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

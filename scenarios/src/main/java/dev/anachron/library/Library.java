@@ -8,7 +8,7 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.StoredScenario;
 import dev.anachron.load.UnreadableFileException;
-import dev.anachron.write.StoredFolders;
+import dev.anachron.result.StoredFolders;
 
 import java.io.File;
 import java.io.IOException;

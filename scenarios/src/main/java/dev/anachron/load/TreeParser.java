@@ -136,7 +136,7 @@ final class TreeParser {
     private static void report(
             JacksonException e, Source source, @Nullable Place fixed, Problems problems) {
         String message = String.valueOf(e.getOriginalMessage());
-        Mistake mistake = Mistake.of(source.text(), message);
+        YamlSyntaxError mistake = YamlSyntaxError.of(source.text(), message);
         TokenStreamLocation location = e.getLocation();
         int line = mistake != null ? mistake.line() : location == null ? 1 : location.getLineNr();
         int column =

@@ -4,10 +4,10 @@ import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.codec.json.JsonValue;
 import dev.anachron.guest.Guest;
 import dev.anachron.guest.MisbehavedProgramException;
-import dev.anachron.json.JsonObject;
-import dev.anachron.json.JsonValue;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
@@ -45,7 +45,7 @@ final class ProgramNode implements Node {
 
     private final NodeContext context;
     private final ProgramRun run;
-    private final Speech speech;
+    private final MaelstromWorkload speech;
     private final Map<String, NodeId> nodes = new HashMap<>();
     /** Messages of the node to itself, which do not use the network. */
     private final Deque<Letter> toSelf = new ArrayDeque<>();
@@ -91,7 +91,7 @@ final class ProgramNode implements Node {
     ProgramNode(NodeContext context, ProgramRun run) {
         this.context = context;
         this.run = run;
-        this.speech = Speech.of(context.settings().choice(ProgramProtocol.WORKLOAD));
+        this.speech = MaelstromWorkload.of(context.settings().choice(ProgramProtocol.WORKLOAD));
         context.nodes().forEach(node -> nodes.put(node.name(), node));
     }
 
@@ -102,12 +102,12 @@ final class ProgramNode implements Node {
         setClocks();
         tell(
                 STARTER,
-                Speech.body("init")
+                MaelstromWorkload.body("init")
                         .put("msg_id", 1)
                         .put("node_id", context.self().name())
                         .set("node_ids", Topology.names(context.nodes())));
         act(program().untilQuiet(), out);
-        if (speech == Speech.BROADCAST) {
+        if (speech == MaelstromWorkload.BROADCAST) {
             String names = context.settings().choice(ProgramProtocol.TOPOLOGY);
             tell(STARTER, Topology.message(names, context.nodes()).put("msg_id", 2));
         }
@@ -297,10 +297,10 @@ final class ProgramNode implements Node {
             return; // the client has given up this request
         }
         speech.check(request.command(), letter.type(), letter.body());
-        Speech.End end = speech.end(request.command(), letter.body());
-        if (end instanceof Speech.End.Done done) {
+        MaelstromWorkload.End end = speech.end(request.command(), letter.body());
+        if (end instanceof MaelstromWorkload.End.Done done) {
             out.reply(request, request.done(done.value(), Version.NONE, Version.NONE));
-        } else if (end instanceof Speech.End.Refused refused) {
+        } else if (end instanceof MaelstromWorkload.End.Refused refused) {
             out.reply(
                     request,
                     new Response.Refused(

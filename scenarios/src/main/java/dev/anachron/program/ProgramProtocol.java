@@ -60,8 +60,8 @@ public final class ProgramProtocol implements Protocol {
         return List.of(
                 Setting.choice(
                         WORKLOAD,
-                        Speech.LIN_KV.text,
-                        Speech.all(),
+                        MaelstromWorkload.LIN_KV.text,
+                        MaelstromWorkload.all(),
                         "The workload of Maelstrom whose requests the program serves."),
                 Setting.choice(
                         TOPOLOGY,

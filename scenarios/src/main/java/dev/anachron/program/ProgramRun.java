@@ -103,7 +103,7 @@ final class ProgramRun implements Protocol {
         long seed = context.random().nextLong();
         Path own = folder.resolve(context.self().name() + "-" + starts);
         Map<String, String> environment = new HashMap<>();
-        environment.put(Strays.MARK, own.toString());
+        environment.put(OrphanProcesses.MARK, own.toString());
         // Otherwise Python orders sets of texts differently in each process.
         environment.put("PYTHONHASHSEED", "0");
         try {

@@ -1,9 +1,9 @@
 package dev.anachron.program;
 
-import dev.anachron.json.JsonObject;
-import dev.anachron.json.JsonValue;
-import dev.anachron.json.JsonWriter;
-import dev.anachron.write.JsonTree;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.codec.json.JsonValue;
+import dev.anachron.codec.json.JsonWriter;
+import dev.anachron.result.JsonTree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -92,7 +92,7 @@ final class RunningProgram implements Guest {
         this.errors = errors;
         this.clock = clock;
         this.patience = patience;
-        this.name = environment.getOrDefault(Strays.MARK, "");
+        this.name = environment.getOrDefault(OrphanProcesses.MARK, "");
         ProcessBuilder builder = new ProcessBuilder(program.command());
         builder.redirectError(errors.toFile());
         builder.environment().putAll(environment);
@@ -332,7 +332,7 @@ final class RunningProgram implements Guest {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        Strays.end(name, process.pid());
+        OrphanProcesses.end(name, process.pid());
     }
 
     @Override

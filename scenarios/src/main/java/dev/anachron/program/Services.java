@@ -1,8 +1,8 @@
 package dev.anachron.program;
 
 import dev.anachron.base.RandomStream;
-import dev.anachron.json.JsonObject;
-import dev.anachron.json.JsonValue;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.codec.json.JsonValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ final class Services {
             case "lin-kv" -> onStore(linearizable, request);
             case "seq-kv" -> sequential.answer(asking, request, random);
             case "lww-kv" -> eventual.answer(request, random);
-            default -> Speech.body("ts_ok").put("ts", timestamp++);
+            default -> MaelstromWorkload.body("ts_ok").put("ts", timestamp++);
         };
     }
 
@@ -43,10 +43,12 @@ final class Services {
         String type = String.valueOf(request.text("type"));
         return switch (type) {
             case "read" ->
-                held == null ? noKey() : Speech.body("read_ok").set("value", JsonValue.raw(held));
+                held == null
+                        ? noKey()
+                        : MaelstromWorkload.body("read_ok").set("value", JsonValue.raw(held));
             case "write" -> {
                 store.put(key, String.valueOf(request.raw("value")));
-                yield Speech.body("write_ok");
+                yield MaelstromWorkload.body("write_ok");
             }
             case "cas" -> compareAndSet(store, key, held, request);
             default -> error(10, "unknown request");
@@ -62,7 +64,7 @@ final class Services {
             return error(22, "the value is another one");
         }
         store.put(key, String.valueOf(request.raw("to")));
-        return Speech.body("cas_ok");
+        return MaelstromWorkload.body("cas_ok");
     }
 
     private static JsonObject noKey() {
@@ -70,7 +72,7 @@ final class Services {
     }
 
     private static JsonObject error(int code, String text) {
-        return Speech.body("error").put("code", code).put("text", text);
+        return MaelstromWorkload.body("error").put("code", code).put("text", text);
     }
 
     /** A store in which each node sees the changes in the same order, but possibly late. */

@@ -1,8 +1,8 @@
 package dev.anachron.program;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.json.JsonArray;
-import dev.anachron.json.JsonObject;
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ enum Topology {
             }
             neighbours.set(nodes.get(i).name(), names(near));
         }
-        return Speech.body("topology").set("topology", neighbours);
+        return MaelstromWorkload.body("topology").set("topology", neighbours);
     }
 
     static JsonArray names(List<NodeId> nodes) {

@@ -3,9 +3,9 @@ package dev.anachron.run;
 import dev.anachron.load.Difference;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
-import dev.anachron.write.DamagedResultException;
-import dev.anachron.write.StoredResult;
-import dev.anachron.write.TraceReader;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.StoredResult;
+import dev.anachron.result.TraceReader;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param parting the first difference of their traces; empty if the events are equal
  */
 public record Comparison(
-        Side first, Side second, List<String> settings, Optional<Parting> parting) {
+        Side first, Side second, List<String> settings, Optional<TraceDivergence> parting) {
     /** A variant of a result. */
     public record Side(StoredResult result, StoredResult.Variant variant) {}
 
@@ -93,7 +93,7 @@ public record Comparison(
         List<String> settings = Difference.between(scenario(pair.first()), scenario(pair.second()));
         try (TraceReader one = trace(pair.first());
                 TraceReader other = trace(pair.second())) {
-            Optional<Parting> parting = Parting.of(one, other);
+            Optional<TraceDivergence> parting = TraceDivergence.of(one, other);
             Comparison comparison = new Comparison(pair.first(), pair.second(), settings, parting);
             if (parting.isPresent() && comparison.sameHash()) {
                 throw new DamagedResultException(file(pair.second()) + ":"

@@ -8,13 +8,13 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.JsonLines;
+import dev.anachron.result.TraceLines;
+import dev.anachron.result.TraceReader;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.JsonLines;
-import dev.anachron.write.TraceLines;
-import dev.anachron.write.TraceReader;
 
 import java.io.BufferedReader;
 import java.io.File;

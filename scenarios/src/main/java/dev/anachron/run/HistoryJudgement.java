@@ -5,7 +5,7 @@ import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.lattice.Court;
+import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.register.ReadsOfRegisters;
@@ -72,7 +72,7 @@ public final class HistoryJudgement {
                         || Lattice.related(levels).contains(checker.name()))
                 .map(checker -> budget == null ? checker : checker.within(budget))
                 .toList();
-        Map<String, Verdict> verdicts = Court.judge(needed, Dossier.of(history));
+        Map<String, Verdict> verdicts = CheckerRunner.judge(needed, Dossier.of(history));
         return needed.stream()
                 .filter(checker -> levels.isEmpty() || levels.contains(checker.name()))
                 .map(checker -> new Finding(

@@ -7,7 +7,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.lattice.Court;
+import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.measure.FreshReads;
 import dev.anachron.engine.Run;
@@ -84,7 +84,7 @@ public final class Judgement {
     public static Judged within(long budget, Simulated run) {
         return WHOLE.judge(
                 run,
-                (checkers, dossier) -> Court.judge(
+                (checkers, dossier) -> CheckerRunner.judge(
                         checkers.stream().map(checker -> checker.within(budget)).toList(),
                         dossier));
     }
@@ -93,7 +93,8 @@ public final class Judgement {
     public static Judged inShort(Simulated run) {
         List<String> asked =
                 run.variant().expectations().stream().map(Expectation::subject).toList();
-        return WHOLE.judge(run, (checkers, dossier) -> Court.judge(checkers, dossier, asked));
+        return WHOLE.judge(
+                run, (checkers, dossier) -> CheckerRunner.judge(checkers, dossier, asked));
     }
 
     /** The verdict of one checker in the catalogue. Checkers on which it depends run, too. */
@@ -107,7 +108,7 @@ public final class Judgement {
         List<Checker> checkers = Checkers.all().stream()
                 .filter(one -> names.contains(one.name()) || needed.contains(one.name()))
                 .toList();
-        return Court.judge(checkers, new Dossier(run.history(), run.trace()));
+        return CheckerRunner.judge(checkers, new Dossier(run.history(), run.trace()));
     }
 
     /** The checkers that apply to the clients' operations, or that are requested. */
@@ -149,7 +150,7 @@ public final class Judgement {
     }
 
     Judged judge(Simulated simulated) {
-        return judge(simulated, Court::judge);
+        return judge(simulated, CheckerRunner::judge);
     }
 
     private Judged judge(

@@ -3,13 +3,13 @@ package dev.anachron.run;
 import dev.anachron.check.Verdict;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.report.Judged;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.KeptTest;
+import dev.anachron.result.StoredResult;
+import dev.anachron.result.TraceLines;
+import dev.anachron.result.TraceReader;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.store.TraceStores;
-import dev.anachron.write.DamagedResultException;
-import dev.anachron.write.KeptTest;
-import dev.anachron.write.StoredResult;
-import dev.anachron.write.TraceLines;
-import dev.anachron.write.TraceReader;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,7 +29,10 @@ public final class Regression {
      * @param verdicts the changed verdicts
      */
     public record Compared(
-            String variant, boolean run, Optional<Parting> parting, List<Changed> verdicts) {
+            String variant,
+            boolean run,
+            Optional<TraceDivergence> parting,
+            List<Changed> verdicts) {
         public boolean same() {
             return run && verdicts.isEmpty();
         }
@@ -50,7 +53,7 @@ public final class Regression {
         StoredResult expected = test.expected();
         return of(expected, Replay.load(expected).scenario(), (variant, now) -> {
             try (TraceReader then = test.trace(variant)) {
-                return Parting.of(then, now);
+                return TraceDivergence.of(then, now);
             }
         });
     }
@@ -64,7 +67,7 @@ public final class Regression {
         Scenario scenario = Replay.load(result, List.of(variant)).scenario();
         return of(result, scenario, (stored, now) -> {
                     try (TraceReader then = TraceReader.open(result.traceFile(stored))) {
-                        return Parting.of(then, now);
+                        return TraceDivergence.of(then, now);
                     } catch (DamagedResultException e) {
                         return Optional.empty();
                     }
@@ -74,7 +77,7 @@ public final class Regression {
 
     /** Finds the first difference between the stored events of a variant and its new ones. */
     private interface StoredEvents {
-        Optional<Parting> parting(StoredResult.Variant variant, TraceLines now)
+        Optional<TraceDivergence> parting(StoredResult.Variant variant, TraceLines now)
                 throws DamagedResultException;
     }
 

@@ -6,9 +6,9 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.StoredScenario;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.StoredResult;
 import dev.anachron.scenario.Scenario;
-import dev.anachron.write.DamagedResultException;
-import dev.anachron.write.StoredResult;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.anachron.run;
 import dev.anachron.engine.Run;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
-import dev.anachron.write.DamagedResultException;
-import dev.anachron.write.StoredResult;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.StoredResult;
 
 import java.util.List;
 

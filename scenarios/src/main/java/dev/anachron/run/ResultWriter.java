@@ -2,13 +2,13 @@ package dev.anachron.run;
 
 import dev.anachron.load.Loaded;
 import dev.anachron.report.Report;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
+import dev.anachron.result.Rendering;
+import dev.anachron.result.ResultFiles;
+import dev.anachron.result.ResultFolder;
+import dev.anachron.result.ScenarioTexts;
 import dev.anachron.scenario.Scenario;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.Content;
-import dev.anachron.write.Rendering;
-import dev.anachron.write.ResultFiles;
-import dev.anachron.write.ResultFolder;
-import dev.anachron.write.ScenarioTexts;
 
 import java.nio.file.Path;
 import java.util.Map;

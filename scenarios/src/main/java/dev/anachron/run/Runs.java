@@ -4,16 +4,16 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.SecondLook;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Loaded;
-import dev.anachron.page.Direction;
+import dev.anachron.page.HighlightSelector;
 import dev.anachron.page.PageView;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Rendering;
 import dev.anachron.run.cause.StoryCauses;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.Rendering;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -150,7 +150,7 @@ public final class Runs {
                         ? judged.with(SecondLook.watched(
                                 judged.run(),
                                 judged.variant().setup(),
-                                Direction.shown(judged, variants.size())))
+                                HighlightSelector.shown(judged, variants.size())))
                         : judged)
                 .toList();
     }

@@ -1,6 +1,5 @@
 package dev.anachron.run;
 
-import dev.anachron.film.FilmText;
 import dev.anachron.load.Exercise;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Syllabus;
@@ -14,13 +13,14 @@ import dev.anachron.page.SiteView.Entry;
 import dev.anachron.page.SiteView.Price;
 import dev.anachron.page.SiteView.Question;
 import dev.anachron.page.SiteView.Step;
-import dev.anachron.render.Preview;
+import dev.anachron.picture.render.Preview;
+import dev.anachron.player.FilmText;
 import dev.anachron.report.Report;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
+import dev.anachron.result.SiteFolder;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.store.TraceStores;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.Content;
-import dev.anachron.write.SiteFolder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -158,7 +158,7 @@ public final class Site {
                                 prices(choice.variant(), pages)))
                         .filter(advice -> !advice.prices().isEmpty())
                         .toList(),
-                Sayings.about(entries),
+                TextbookClaims.about(entries),
                 SiteView.families(entries));
     }
 

@@ -6,9 +6,9 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Measured;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.TraceLines;
 import dev.anachron.store.TraceStores;
-import dev.anachron.write.DamagedResultException;
-import dev.anachron.write.TraceLines;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +24,8 @@ import java.util.Optional;
  * @param settings the changes, one line each
  * @param parting the first difference of their traces; empty if the events are equal
  */
-public record Twin(Judged first, Judged second, List<String> settings, Optional<Parting> parting) {
+public record Twin(
+        Judged first, Judged second, List<String> settings, Optional<TraceDivergence> parting) {
     /**
      * A measure in both runs.
      *
@@ -46,7 +47,7 @@ public record Twin(Judged first, Judged second, List<String> settings, Optional<
                     first,
                     second,
                     Difference.between(yaml(written, "as written"), yaml(changed, "changed")),
-                    Parting.of(lines(first), lines(second)));
+                    TraceDivergence.of(lines(first), lines(second)));
         }
     }
 

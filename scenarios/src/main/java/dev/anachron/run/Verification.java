@@ -2,11 +2,11 @@ package dev.anachron.run;
 
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Loaded;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.TraceLines;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.store.TraceStores;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.DamagedResultException;
-import dev.anachron.write.TraceLines;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class Verification {
      * @param draws the random streams with different numbers of draws, one line each
      */
     public record Difference(
-            boolean here, String hash, Optional<Parting> parting, List<String> draws) {}
+            boolean here, String hash, Optional<TraceDivergence> parting, List<String> draws) {}
 
     /** One comparison per variant. */
     public static List<Compared> of(Loaded loaded, Progress progress)
@@ -129,7 +129,8 @@ public final class Verification {
     private static Difference difference(
             Simulated first, Account account, boolean here, Account other, TraceLines trace)
             throws DamagedResultException {
-        Optional<Parting> parting = Parting.of(TraceLines.of(first.run().trace()), trace);
+        Optional<TraceDivergence> parting =
+                TraceDivergence.of(TraceLines.of(first.run().trace()), trace);
         return new Difference(here, other.hash(), parting, account.drawsUnlike(other));
     }
 }

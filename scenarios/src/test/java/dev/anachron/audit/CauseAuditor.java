@@ -1,35 +1,41 @@
 package dev.anachron.audit;
 
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Verdict;
+import dev.anachron.engine.Simulation;
+import dev.anachron.explain.Conclusion;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClockError;
-import java.util.function.IntPredicate;
-import dev.anachron.explain.Conclusion;
-import java.util.stream.IntStream;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import dev.anachron.engine.Simulation;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import dev.anachron.check.Verdict;
-import dev.anachron.report.Judged.Finding;
 
 /** Checks the cause that a story names, with runs of its own. */
 record CauseAuditor(Judged judged, Finding finding) {
     /** Each way is enough; and if it is the only one, the run is no longer the same violation without one of its faults. */
     boolean isTrue(Conclusion.Cause cause) {
         for (Conclusion.Cause.Way way : cause.ways()) {
-            List<Integer> faults = way.faults().stream().map(judged.run()::planned).toList();
+            List<Integer> faults =
+                    way.faults().stream().map(judged.run()::planned).toList();
             if (broken(faults::contains, way.clocks()::contains).isEmpty()) {
                 return false;
             }
             boolean isOnly = cause.complete() && cause.ways().size() == 1;
-            if (isOnly && faults.stream().anyMatch(left -> broken(fault -> fault != left, node -> true).filter(finding::equals).isPresent())) {
+            if (isOnly
+                    && faults.stream()
+                            .anyMatch(left -> broken(fault -> fault != left, node -> true)
+                                    .filter(finding::equals)
+                                    .isPresent())) {
                 return false;
             }
         }
@@ -41,15 +47,32 @@ record CauseAuditor(Judged judged, Finding finding) {
         Setup setup = judged.variant().setup();
         Setup.Cluster all = setup.cluster();
         Map<NodeId, ClockError> clocks = new LinkedHashMap<>(all.clocks());
-        clocks.replaceAll((node, error) -> wrong.test(node) ? error : new ClockError(0, 0, error.uncertaintyNanos()));
+        clocks.replaceAll((node, error) ->
+                wrong.test(node) ? error : new ClockError(0, 0, error.uncertaintyNanos()));
         Setup fewer = new Setup(
                 setup.durationNanos(),
-                new Setup.Cluster(all.protocol(), all.nodes(), all.regions(), all.shards(), all.settings(), clocks, all.work(), all.versions()),
-                setup.network(), setup.clients(), setup.script(),
-                IntStream.range(0, setup.faults().size()).filter(kept).mapToObj(setup.faults()::get).toList());
-        Judged other = Judgement.check(List.of(new Simulated(judged.variant(), Simulation.run(fewer, judged.run().seed())))).get(0);
+                new Setup.Cluster(
+                        all.protocol(),
+                        all.nodes(),
+                        all.regions(),
+                        all.shards(),
+                        all.settings(),
+                        clocks,
+                        all.work(),
+                        all.versions()),
+                setup.network(),
+                setup.clients(),
+                setup.script(),
+                IntStream.range(0, setup.faults().size())
+                        .filter(kept)
+                        .mapToObj(setup.faults()::get)
+                        .toList());
+        Judged other = Judgement.check(List.of(new Simulated(
+                        judged.variant(), Simulation.run(fewer, judged.run().seed()))))
+                .get(0);
         return Stream.concat(other.findings().stream(), other.limits().stream())
-                .filter(one -> one.checker().equals(finding.checker()) && one.verdict().status() == Verdict.Status.INVALID)
+                .filter(one -> one.checker().equals(finding.checker())
+                        && one.verdict().status() == Verdict.Status.INVALID)
                 .findFirst();
     }
 }

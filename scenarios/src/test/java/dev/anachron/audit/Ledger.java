@@ -1,10 +1,6 @@
 package dev.anachron.audit;
 
-import dev.anachron.figure.Role;
 import dev.anachron.base.Command;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.TreeSet;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
@@ -19,9 +15,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the nodes had at some point of a trace, written down in the plainest way: all of it, event after event. */
@@ -47,6 +45,7 @@ final class Ledger {
         final Map<Version, Integer> hints = new LinkedHashMap<>();
         /** All that it has ever executed or stored, which a state or a merge may still include. */
         final Set<Version> executed = new TreeSet<>();
+
         final Set<Version> merged = new TreeSet<>();
         /** The command of each version when it stored it. */
         final Map<Version, Command> commands = new TreeMap<>();
@@ -102,7 +101,10 @@ final class Ledger {
 
     /** At the end of an instant. */
     static Ledger after(Trace trace, long atNanos) {
-        return upTo(trace, event -> event.atNanos() > atNanos || trace.aftermath().onDisks().contains(event));
+        return upTo(
+                trace,
+                event ->
+                        event.atNanos() > atNanos || trace.aftermath().onDisks().contains(event));
     }
 
     /** Just before an event. */
@@ -154,7 +156,9 @@ final class Ledger {
 
     /** What a fact puts into a log; null for nothing. */
     static Fact.@Nullable Append entry(Fact fact) {
-        return fact instanceof Fact.Accepted accepted ? new Fact.Append(accepted.proposal(), accepted.value()) : fact instanceof Fact.Append append ? append : null;
+        return fact instanceof Fact.Accepted accepted
+                ? new Fact.Append(accepted.proposal(), accepted.value())
+                : fact instanceof Fact.Append append ? append : null;
     }
 
     private void take(Fact fact, Book book) {
@@ -171,7 +175,7 @@ final class Ledger {
             book.applied = snapshot.last();
         } else if (fact instanceof Fact.Apply apply) {
             book.applied = apply.entry();
-book.executed.add(apply.entry());
+            book.executed.add(apply.entry());
         } else if (fact instanceof Fact.Role role) {
             book.role = role;
         } else if (fact instanceof Fact.Written written) {

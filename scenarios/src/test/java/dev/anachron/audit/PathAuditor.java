@@ -1,29 +1,29 @@
 package dev.anachron.audit;
 
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.trace.TraceEvent.Dropped;
-import dev.anachron.spi.Fact;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.Path;
+import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.spi.Routed;
-import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.base.SimTime;
-import java.util.stream.Stream;
+import dev.anachron.trace.Reason;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import dev.anachron.explain.Path;
-import dev.anachron.trace.Reason;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Compares claims about stretches of time with the messages and roles in the trace. It reads no event's cause or disturbance. */
 final class PathAuditor {
@@ -41,58 +41,102 @@ final class PathAuditor {
             trace.of(Delivered.class).forEach(one -> ends.putIfAbsent(one.id(), one));
             trace.of(Dropped.class).forEach(one -> ends.put(one.id(), one));
             List<Sent> sent = within(Sent.class, claim)
-                    .filter(one -> some.from().contains(one.from()) && some.to().contains(one.to()) && some.types().contains(one.message().type()))
+                    .filter(one -> some.from().contains(one.from())
+                            && some.to().contains(one.to())
+                            && some.types().contains(one.message().type()))
                     .filter(one -> ended(one, ends.get(one.id()), some))
                     .toList();
-            return sent.size() >= some.count() && sent.stream().map(Sent::from).toList().containsAll(some.from())
+            return sent.size() >= some.count()
+                    && sent.stream().map(Sent::from).toList().containsAll(some.from())
                     && sent.stream().map(Sent::to).toList().containsAll(some.to());
         } else if (claim instanceof Path.Refused refused) {
-            return reasons(claim, Reason.Kind.REFUSES).filter(one -> refused.nodes().contains(one.node()) && refused.askers().contains(one.party())).count() >= refused.count()
+            return reasons(claim, Reason.Kind.REFUSES)
+                                    .filter(one -> refused.nodes().contains(one.node())
+                                            && refused.askers().contains(one.party()))
+                                    .count()
+                            >= refused.count()
                     && allSaid(refused.nodes(), Reason.Kind.REFUSES, refused.why(), claim);
         } else if (claim instanceof Path.Waited waited) {
             return allSaid(waited.nodes(), Reason.Kind.WAITS, waited.what(), claim);
         } else if (claim instanceof Path.PutOff answers) {
             return within(Sent.class, claim)
-                    .filter(one -> answers.nodes().contains(one.from()) && response(one).filter(answer -> answer.type().equals(answers.answer().type())).isPresent())
-                    .count() >= answers.count();
+                            .filter(one -> answers.nodes().contains(one.from())
+                                    && response(one)
+                                            .filter(answer -> answer.type()
+                                                    .equals(answers.answer().type()))
+                                            .isPresent())
+                            .count()
+                    >= answers.count();
         } else if (claim instanceof Path.Unanswered requests) {
             return areUnanswered(requests);
         } else if (claim instanceof Path.Leaderless) {
             return isLeaderless(claim);
         } else if (claim instanceof Path.Stood stood) {
             List<NodeId> voters = stood.voters();
-            return candidacies(claim).filter(one -> one.node().equals(stood.node())).count() == stood.count()
-                    && (voters == null || voters.stream().allMatch(voter -> trace.of(Noted.class)
-                            .anyMatch(one -> one.node().equals(voter) && one.fact() instanceof Fact.Voted vote && vote.candidate().equals(stood.node()))));
+            return candidacies(claim)
+                                    .filter(one -> one.node().equals(stood.node()))
+                                    .count()
+                            == stood.count()
+                    && (voters == null
+                            || voters.stream()
+                                    .allMatch(voter -> trace.of(Noted.class)
+                                            .anyMatch(one -> one.node().equals(voter)
+                                                    && one.fact() instanceof Fact.Voted vote
+                                                    && vote.candidate().equals(stood.node()))));
         } else if (claim instanceof Path.Silent silent) {
-            return within(Sent.class, claim).noneMatch(one -> one.from().equals(silent.client()) && one.atNanos() > claim.atNanos() && one.atNanos() < claim.untilNanos())
-                    && (!silent.paused() || was(silent.client(), ProcessChanged.Change.PAUSED, claim.atNanos(), claim.untilNanos()));
+            return within(Sent.class, claim)
+                            .noneMatch(one -> one.from().equals(silent.client())
+                                    && one.atNanos() > claim.atNanos()
+                                    && one.atNanos() < claim.untilNanos())
+                    && (!silent.paused()
+                            || was(
+                                    silent.client(),
+                                    ProcessChanged.Change.PAUSED,
+                                    claim.atNanos(),
+                                    claim.untilNanos()));
         } else if (claim instanceof Path.NeverStood none) {
             return candidacies(claim).noneMatch(one -> none.nodes().contains(one.node()));
         } else if (claim instanceof Path.Queue queue) {
-            return within(Delivered.class, claim).anyMatch(one -> one.to().equals(queue.node()) && one.atNanos() - one.arrivedNanos() == queue.longestNanos());
+            return within(Delivered.class, claim)
+                    .anyMatch(one -> one.to().equals(queue.node())
+                            && one.atNanos() - one.arrivedNanos() == queue.longestNanos());
         } else if (claim instanceof Path.SlowWork work) {
-            return !Ledger.after(trace, work.untilNanos() - 1).of(work.node()).paused && Stream.of(work.atNanos(), work.untilNanos())
-                    .allMatch(nanos -> trace.events().stream().anyMatch(one -> one.atNanos() == nanos && one.place().equals(work.node().name())));
+            return !Ledger.after(trace, work.untilNanos() - 1).of(work.node()).paused
+                    && Stream.of(work.atNanos(), work.untilNanos())
+                            .allMatch(nanos -> trace.events().stream()
+                                    .anyMatch(one -> one.atNanos() == nanos
+                                            && one.place().equals(work.node().name())));
         }
         Path.More more = (Path.More) claim;
-        return within(Sent.class, claim).filter(one -> one.atNanos() < more.untilNanos() && one.to().equals(more.node()) && one.message().type().equals(more.type())).count() == more.count();
+        return within(Sent.class, claim)
+                        .filter(one -> one.atNanos() < more.untilNanos()
+                                && one.to().equals(more.node())
+                                && one.message().type().equals(more.type()))
+                        .count()
+                == more.count();
     }
 
     private <T extends TraceEvent> Stream<T> within(Class<T> kind, Path claim) {
-        return trace.of(kind).filter(one -> one.atNanos() >= claim.atNanos() && one.atNanos() <= claim.untilNanos());
+        return trace.of(kind)
+                .filter(one ->
+                        one.atNanos() >= claim.atNanos() && one.atNanos() <= claim.untilNanos());
     }
 
     private boolean ended(Sent sent, @Nullable TraceEvent end, Path.Messages claim) {
         FaultChanged fault = claim.fault();
-        long endNanos = end == null ? SimTime.NEVER : end instanceof Delivered message ? message.arrivedNanos() : end.atNanos();
+        long endNanos = end == null
+                ? SimTime.NEVER
+                : end instanceof Delivered message ? message.arrivedNanos() : end.atNanos();
         if (fault != null && fault.atNanos() > endNanos) {
             return false;
         }
         return switch (claim.end()) {
             case LOST, QUEUE_FULL -> end instanceof Dropped;
-            case RECEIVER_DOWN -> end instanceof Dropped && was(sent.to(), ProcessChanged.Change.CRASHED, sent.atNanos(), endNanos);
-            case RECEIVER_PAUSED -> was(sent.to(), ProcessChanged.Change.PAUSED, sent.atNanos(), endNanos);
+            case RECEIVER_DOWN ->
+                end instanceof Dropped
+                        && was(sent.to(), ProcessChanged.Change.CRASHED, sent.atNanos(), endNanos);
+            case RECEIVER_PAUSED ->
+                was(sent.to(), ProcessChanged.Change.PAUSED, sent.atNanos(), endNanos);
             case HELD, LATE -> !(end instanceof Dropped) && endNanos > sent.atNanos();
             case UNDER_WAY -> !(end instanceof Dropped);
             case IGNORED -> end instanceof Delivered;
@@ -101,42 +145,77 @@ final class PathAuditor {
 
     /** Whether a node had crashed, or was paused, at some moment between two others. */
     private boolean was(NodeId node, ProcessChanged.Change state, long fromNanos, long toNanos) {
-        List<ProcessChanged> changes = trace.of(ProcessChanged.class).filter(one -> one.node().equals(node) && one.change() != ProcessChanged.Change.REFUSED).toList();
-        return IntStream.range(0, changes.size()).anyMatch(i -> changes.get(i).change() == state && changes.get(i).atNanos() <= toNanos
-                && (i + 1 == changes.size() || changes.get(i + 1).atNanos() >= fromNanos));
+        List<ProcessChanged> changes = trace.of(ProcessChanged.class)
+                .filter(one ->
+                        one.node().equals(node) && one.change() != ProcessChanged.Change.REFUSED)
+                .toList();
+        return IntStream.range(0, changes.size())
+                .anyMatch(i -> changes.get(i).change() == state
+                        && changes.get(i).atNanos() <= toNanos
+                        && (i + 1 == changes.size() || changes.get(i + 1).atNanos() >= fromNanos));
     }
 
     private Stream<Reason> reasons(Path claim, Reason.Kind kind) {
-        return trace.reasons().stream().filter(one -> one.kind() == kind && one.atNanos() >= claim.atNanos() && one.atNanos() <= claim.untilNanos());
+        return trace.reasons().stream()
+                .filter(one -> one.kind() == kind
+                        && one.atNanos() >= claim.atNanos()
+                        && one.atNanos() <= claim.untilNanos());
     }
 
     private boolean allSaid(List<NodeId> nodes, Reason.Kind kind, String why, Path claim) {
-        return reasons(claim, kind).filter(one -> one.why().equals(why)).map(Reason::node).toList().containsAll(nodes);
+        return reasons(claim, kind)
+                .filter(one -> one.why().equals(why))
+                .map(Reason::node)
+                .toList()
+                .containsAll(nodes);
     }
 
     private static Optional<Response> response(Sent sent) {
-        return Optional.ofNullable(sent.message() instanceof Routed routed ? routed.response() : sent.message() instanceof Response response ? response : null);
+        return Optional.ofNullable(
+                sent.message() instanceof Routed routed
+                        ? routed.response()
+                        : sent.message() instanceof Response response ? response : null);
     }
 
     private boolean areUnanswered(Path.Unanswered claim) {
-        List<Sent> answers = within(Sent.class, claim).filter(one -> one.to().equals(claim.client()) && response(one).isPresent()).toList();
+        List<Sent> answers = within(Sent.class, claim)
+                .filter(one -> one.to().equals(claim.client()) && response(one).isPresent())
+                .toList();
         long open = within(Delivered.class, claim)
-                .filter(one -> claim.nodes().contains(one.to()) && one.message() instanceof Request request && request.client().equals(claim.client())
-                        && answers.stream().filter(sent -> sent.from().equals(one.to()) && sent.atNanos() >= one.atNanos() && sent.atNanos() < one.atNanos() + PROMPT_NANOS)
+                .filter(one -> claim.nodes().contains(one.to())
+                        && one.message() instanceof Request request
+                        && request.client().equals(claim.client())
+                        && answers.stream()
+                                .filter(sent -> sent.from().equals(one.to())
+                                        && sent.atNanos() >= one.atNanos()
+                                        && sent.atNanos() < one.atNanos() + PROMPT_NANOS)
                                 .flatMap(sent -> response(sent).stream())
-                                .noneMatch(answer -> answer.serial() == request.serial() && answer.attempt() == request.attempt()))
+                                .noneMatch(answer -> answer.serial() == request.serial()
+                                        && answer.attempt() == request.attempt()))
                 .count();
-        return open >= claim.count() && (claim.what().isEmpty() || trace.reasons().stream()
-                .filter(one -> one.party().equals(claim.client()) && one.why().equals(claim.what())).map(Reason::node).toList().containsAll(claim.nodes()));
+        return open >= claim.count()
+                && (claim.what().isEmpty()
+                        || trace.reasons().stream()
+                                .filter(one -> one.party().equals(claim.client())
+                                        && one.why().equals(claim.what()))
+                                .map(Reason::node)
+                                .toList()
+                                .containsAll(claim.nodes()));
     }
 
     private Stream<Noted> candidacies(Path claim) {
-        return within(Noted.class, claim).filter(one -> one.fact() instanceof Fact.Role role && role.stands());
+        return within(Noted.class, claim)
+                .filter(one -> one.fact() instanceof Fact.Role role && role.stands());
     }
 
     private boolean isLeaderless(Path claim) {
         Ledger then = Ledger.after(trace, claim.atNanos());
-        return then.nodes().stream().map(node -> then.of(node).role).noneMatch(role -> role != null && role.leads())
-                && within(Noted.class, claim).noneMatch(one -> Roles.leads(one.fact()) && one.atNanos() > claim.atNanos() && one.atNanos() < claim.untilNanos());
+        return then.nodes().stream()
+                        .map(node -> then.of(node).role)
+                        .noneMatch(role -> role != null && role.leads())
+                && within(Noted.class, claim)
+                        .noneMatch(one -> Roles.leads(one.fact())
+                                && one.atNanos() > claim.atNanos()
+                                && one.atNanos() < claim.untilNanos());
     }
 }

@@ -1,46 +1,46 @@
 package dev.anachron.audit;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.load.Source;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.compat.Pair;
+import dev.anachron.engine.Simulation;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Narrator;
+import dev.anachron.explain.Path;
+import dev.anachron.generated.Document;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.library.Library;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
 import dev.anachron.report.Blame;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.cause.Blaming;
 import dev.anachron.run.cause.StoryCauses;
 import dev.anachron.scenario.Scenario;
-import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
-import dev.anachron.explain.Claim;
-import java.util.stream.Collectors;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.check.Dossier;
-import java.util.stream.IntStream;
-import dev.anachron.check.txn.IsolationChecker;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.explain.Narrator;
 import java.util.Objects;
 import java.util.Set;
-import dev.anachron.base.SimTime;
-import dev.anachron.engine.Simulation;
-import java.util.stream.Stream;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.anachron.check.measure.Waits;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.anachron.explain.Path;
-import dev.anachron.generated.Document;
-import dev.anachron.report.Judged.Finding;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * What a story says is so, and its conclusion names the faults that {@code blame} finds. {@code -Danachron.stories=2000}
@@ -55,7 +55,12 @@ class StoriesAreTrueTest {
     private static final long BUDGET = 10_000;
 
     /** These are quick, and between them have all kinds of stories. */
-    private static final List<String> QUICK = List.of("dethroned-leader", "gc-pause-lock", "monotonic-reads", "lost-delete", "conflicting-tail");
+    private static final List<String> QUICK = List.of(
+            "dethroned-leader",
+            "gc-pause-lock",
+            "monotonic-reads",
+            "lost-delete",
+            "conflicting-tail");
     /** The stories of generated runs have more kinds of claims. */
     private static final int KINDS = 15;
 
@@ -68,16 +73,20 @@ class StoriesAreTrueTest {
 
     @Test
     void ofGeneratedRuns() {
-        for (long number = Long.getLong("anachron.first", 1); runs < RUNS && wrong.size() < EXAMPLES; number++) {
-            Document scenario = ScenarioGenerator.numbered(number).with("expect", Map.of("unavailable-for", "< 300ms"));
+        for (long number = Long.getLong("anachron.first", 1);
+                runs < RUNS && wrong.size() < EXAMPLES;
+                number++) {
+            Document scenario = ScenarioGenerator.numbered(number)
+                    .with("expect", Map.of("unavailable-for", "< 300ms"));
             try {
                 audit("generated " + number, scenario.load().scenario(), true);
             } catch (InvalidScenarioException refused) {
                 continue;
             }
         }
-        System.out.println(runs + " runs " + protocols + "; claims " + kinds + "; " + (compared - otherFaults.size()) + " of " + compared + " name the faults of blame");
-
+        System.out.println(runs + " runs " + protocols + "; claims " + kinds + "; "
+                + (compared - otherFaults.size()) + " of " + compared
+                + " name the faults of blame");
 
         assertThat(wrong).isEmpty();
         assertThat(kinds).hasSizeGreaterThan(KINDS);
@@ -87,7 +96,11 @@ class StoriesAreTrueTest {
     @Test
     void ofTheCatalogue() throws Exception {
         for (String name : RUNS >= ALL ? new Library().names() : QUICK) {
-            audit(name, ScenarioLoader.load(new Library().find(name), Overrides.NONE).scenario(), false);
+            audit(
+                    name,
+                    ScenarioLoader.load(new Library().find(name), Overrides.NONE)
+                            .scenario(),
+                    false);
         }
 
         assertThat(wrong).isEmpty();
@@ -100,32 +113,49 @@ class StoriesAreTrueTest {
         true;  partition: [[n1, c1], [n2, c2]]; durability;      Copy message from n1 to n2 was lost in the partition & was lost: c1 had been told & The cause is the partition
         false; pause: n2;                       unavailable-for; went to n2, which was paused & got no answer & The cause is the pause
         """)
-    void ofAProtocolFromOutside(boolean earlyAck, String fault, String subject, String said) throws InvalidScenarioException {
-        Scenario scenario = ScenarioLoader.load(new Source("pair.yaml", """
+    void ofAProtocolFromOutside(boolean earlyAck, String fault, String subject, String said)
+            throws InvalidScenarioException {
+        Scenario scenario = ScenarioLoader.load(
+                        new Source("pair.yaml", """
                 name: pair
                 duration: 2s
                 cluster: { protocol: pair, nodes: 2, settings: { early-ack: EARLY } }
                 clients: [{ name: c1, workload: register, rate: 20/s }, { name: c2, workload: register, rate: 20/s }]
                 faults: [{ at: 500ms, for: 1s, FAULT }]
                 expect: { unavailable-for: "< 300ms" }
-                """.replace("EARLY", String.valueOf(earlyAck)).replace("FAULT", fault)), Overrides.NONE, new Pair()).scenario();
+                """.replace("EARLY", String.valueOf(earlyAck))
+                                .replace("FAULT", fault)),
+                        Overrides.NONE,
+                        new Pair())
+                .scenario();
 
         Judged judged = audit("pair", scenario, scenario.variants().get(0), true);
 
         assertThat(wrong).isEmpty();
-        Finding finding = judged.explained().stream().filter(one -> one.checker().equals(subject)).findFirst().orElseThrow();
-        assertThat(judged.story(finding).stream().map(Evidence::text).collect(Collectors.joining("\n"))).contains(said.split(" & "));
+        Finding finding = judged.explained().stream()
+                .filter(one -> one.checker().equals(subject))
+                .findFirst()
+                .orElseThrow();
+        assertThat(judged.story(finding).stream()
+                        .map(Evidence::text)
+                        .collect(Collectors.joining("\n")))
+                .contains(said.split(" & "));
     }
 
     private void audit(String name, Scenario scenario, boolean withCauses) {
         scenario.variants().forEach(variant -> audit(name, scenario, variant, withCauses));
     }
 
-    private Judged audit(String name, Scenario scenario, Scenario.Variant variant, boolean withCauses) {
-        Judged judged = Judgement.within(BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
+    private Judged audit(
+            String name, Scenario scenario, Scenario.Variant variant, boolean withCauses) {
+        Judged judged = Judgement.within(
+                BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
         Judged told = withCauses ? StoryCauses.of(judged) : judged;
-        List<Finding> findings = told.explained().stream().filter(finding -> !told.claims(finding).isEmpty()).toList();
-        findings.forEach(finding -> audit(name + ", " + variant.name() + ", " + finding.checker(), told, finding));
+        List<Finding> findings = told.explained().stream()
+                .filter(finding -> !told.claims(finding).isEmpty())
+                .toList();
+        findings.forEach(finding ->
+                audit(name + ", " + variant.name() + ", " + finding.checker(), told, finding));
         if (!findings.isEmpty()) {
             runs++;
             protocols.merge(variant.setup().cluster().protocol().name(), 1, Integer::sum);
@@ -138,14 +168,23 @@ class StoriesAreTrueTest {
 
     private void audit(String name, Judged judged, Finding finding) {
         Dossier run = judged.dossier();
-        Auditor auditor = new Auditor(Waits.isAbout(finding.checker()) ? Waits.worstPart(finding.checker(), run)
-                : IsolationChecker.judges(run.history()) ? run : run.part(finding.verdict()));
+        Auditor auditor = new Auditor(
+                Waits.isAbout(finding.checker())
+                        ? Waits.worstPart(finding.checker(), run)
+                        : IsolationChecker.judges(run.history())
+                                ? run
+                                : run.part(finding.verdict()));
         Narrator narrator = new Narrator(run);
         for (Claim claim : judged.claims(finding)) {
             kinds.merge(claim.getClass().getSimpleName(), 1, Integer::sum);
             String sentence = narrator.sentence(claim).text();
-            boolean beside = claim instanceof Conclusion.Stalest || claim instanceof Conclusion.Furthest || claim instanceof Conclusion.Cause || claim instanceof Conclusion.LostDuring;
-            if (!(beside ? new Auditor(run) : auditor).isTrue(claim) || (claim instanceof Conclusion.Cause cause && !new CauseAuditor(judged, finding).isTrue(cause))) {
+            boolean beside = claim instanceof Conclusion.Stalest
+                    || claim instanceof Conclusion.Furthest
+                    || claim instanceof Conclusion.Cause
+                    || claim instanceof Conclusion.LostDuring;
+            if (!(beside ? new Auditor(run) : auditor).isTrue(claim)
+                    || (claim instanceof Conclusion.Cause cause
+                            && !new CauseAuditor(judged, finding).isTrue(cause))) {
                 wrong.add(name + ": " + SimTime.moment(claim.atNanos()) + " " + sentence);
             }
         }
@@ -156,14 +195,20 @@ class StoriesAreTrueTest {
         Set<Integer> named = new TreeSet<>();
         for (Claim claim : judged.claims(finding)) {
             if (claim instanceof Conclusion.Cause cause) {
-                cause.ways().forEach(way -> way.faults().forEach(strike -> named.add(judged.run().planned(strike))));
+                cause.ways()
+                        .forEach(way -> way.faults()
+                                .forEach(strike -> named.add(judged.run().planned(strike))));
             } else if (claim instanceof Conclusion.Outage outage) {
-                outage.seen().forEach(path -> Stream.ofNullable(path instanceof Path.Messages some ? some.fault() : null).forEach(strike -> named.add(judged.run().planned(strike))));
+                outage.seen()
+                        .forEach(path -> Stream.ofNullable(
+                                        path instanceof Path.Messages some ? some.fault() : null)
+                                .forEach(strike -> named.add(judged.run().planned(strike))));
             }
         }
         Blame blame = Objects.requireNonNull(Blaming.of(judged, finding).blame());
         Set<Integer> needed = IntStream.range(0, blame.suspects().size())
-                .filter(suspect -> blame.needs(suspect) && blame.report(suspect) != Blame.Suspect.NO_REPORT)
+                .filter(suspect ->
+                        blame.needs(suspect) && blame.report(suspect) != Blame.Suspect.NO_REPORT)
                 .mapToObj(suspect -> blame.suspects().get(suspect).fault().planned())
                 .collect(Collectors.toCollection(TreeSet::new));
         compared++;

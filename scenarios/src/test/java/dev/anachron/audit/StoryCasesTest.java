@@ -1,7 +1,11 @@
 package dev.anachron.audit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.cli.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -9,10 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.anachron.cli.Ran;
-import java.nio.file.Path;
 
 /** Small scenarios, with what their stories have to say and what they must not say. */
 class StoryCasesTest {
@@ -45,16 +45,26 @@ class StoryCasesTest {
         nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why
         """)
     void aRun(String scenario, @Nullable String seed, String said, String unsaid) {
-        Ran ran = seed == null ? ran("run", scenario, "--no-report") : ran("run", scenario, "--no-report", "--seed", seed);
+        Ran ran = seed == null
+                ? ran("run", scenario, "--no-report")
+                : ran("run", scenario, "--no-report", "--seed", seed);
 
         assertThat(ran.out()).contains(said.split(" & ")).doesNotContain(unsaid);
     }
 
     @Test
     void aLeaderThatHasCrashedIsNoLeader() {
-        String told = ran("run", "outage-sleeping-voter", "--no-report", "--set", "faults.3={ at: 1100ms, crash: n1 }").out();
+        String told = ran(
+                        "run",
+                        "outage-sleeping-voter",
+                        "--no-report",
+                        "--set",
+                        "faults.3={ at: 1100ms, crash: n1 }")
+                .out();
 
-        assertThat(told.substring(told.indexOf("n1 crashed."))).contains("No node led").doesNotContain("the leader");
+        assertThat(told.substring(told.indexOf("n1 crashed.")))
+                .contains("No node led")
+                .doesNotContain("the leader");
     }
 
     @Test
@@ -64,12 +74,16 @@ class StoryCasesTest {
 
     @Test
     void faultsOfWhichEachIsEnoughAreNotCalledNeeded() {
-        assertThat(Ran.of("blame", CASES.resolve("blame-either.yaml").toString()).out()).contains("one of    partition", "one of    loss").doesNotContain("    needed");
+        assertThat(Ran.of("blame", CASES.resolve("blame-either.yaml").toString())
+                        .out())
+                .contains("one of    partition", "one of    loss")
+                .doesNotContain("    needed");
     }
 
     @Test
     void shrinkingKeepsTheExpectationThatFailed() {
-        assertThat(ran("shrink", "cache-layers-stale", "--runs", "150").out()).contains("staleness.max", "partition");
+        assertThat(ran("shrink", "cache-layers-stale", "--runs", "150").out())
+                .contains("staleness.max", "partition");
     }
 
     @Test
@@ -77,12 +91,24 @@ class StoryCasesTest {
         ran("shrink", "gossip-partition", "--runs", "100");
 
         try (Stream<Path> files = Files.walk(out)) {
-            Path smallest = files.filter(file -> file.toString().endsWith(".yaml")).min(Comparator.comparingInt(Path::getNameCount)).orElseThrow();
-            assertThat(smallest).content().contains("cluster:").doesNotContain("Do all replicas agree");
+            Path smallest = files.filter(file -> file.toString().endsWith(".yaml"))
+                    .min(Comparator.comparingInt(Path::getNameCount))
+                    .orElseThrow();
+            assertThat(smallest)
+                    .content()
+                    .contains("cluster:")
+                    .doesNotContain("Do all replicas agree");
         }
     }
 
     private Ran ran(String command, String scenario, String... more) {
-        return Ran.of(Stream.concat(Stream.of(command, CASES.resolve(scenario + ".yaml").toString(), "--out", out.toString()), Stream.of(more)).toArray(String[]::new));
+        return Ran.of(Stream.concat(
+                        Stream.of(
+                                command,
+                                CASES.resolve(scenario + ".yaml").toString(),
+                                "--out",
+                                out.toString()),
+                        Stream.of(more))
+                .toArray(String[]::new));
     }
 }

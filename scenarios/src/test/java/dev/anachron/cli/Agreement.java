@@ -1,8 +1,8 @@
 package dev.anachron.cli;
 
-import dev.anachron.page.Mark;
 import dev.anachron.page.PageView;
 import dev.anachron.page.Reply.Part;
+import dev.anachron.page.VariantHeadline;
 import dev.anachron.page.VariantView;
 import dev.anachron.page.VariantView.MeasureView;
 import dev.anachron.page.VariantView.VerdictView;
@@ -62,7 +62,7 @@ final class Agreement {
     }
 
     private void variant(VariantView variant) {
-        Mark mark = variant.row().mark();
+        VariantHeadline mark = variant.row().mark();
         String name = "‘" + variant.row().name() + "’ ";
         String title = variant.why().title();
         Map<String, String> verdicts = variant.verdicts().stream()

@@ -2,8 +2,6 @@ package dev.anachron.docs;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.anachron.chart.Charts;
-import dev.anachron.chart.Comparisons;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
@@ -13,6 +11,8 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.Faults;
 import dev.anachron.fault.partition.Shaped;
 import dev.anachron.load.Limit;
+import dev.anachron.picture.chart.Charts;
+import dev.anachron.picture.chart.Comparisons;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Request;

@@ -37,7 +37,7 @@ final class ClientsView {
                                 o.value(),
                                 Version.NONE,
                                 Version.NONE,
- o.servedBy()))
+                                o.servedBy()))
                         .toList(),
                 new History.Circumstances(false, history.circumstances().lastFaultNanos()));
     }

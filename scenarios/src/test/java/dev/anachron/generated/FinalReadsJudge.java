@@ -91,7 +91,8 @@ final class FinalReadsJudge implements Judge {
                 Survivors survivors = Survivors.of(
                         changes, ofKey.stream().map(Operation::value).toList());
                 // Replicas that do not merge may have equal sums of different additions.
-                boolean oneSum = result.run().trace().aftermath().finalState() != null || ofKey.stream().map(Operation::version).distinct().count() == 1;
+                boolean oneSum = result.run().trace().aftermath().finalState() != null
+                        || ofKey.stream().map(Operation::version).distinct().count() == 1;
                 lost += survivors.lost().size() + (survivors.shortSum() && oneSum ? 1 : 0);
                 findings.count(Count.FINAL_READS);
             }
@@ -145,11 +146,18 @@ final class FinalReadsJudge implements Judge {
     /** Whether the node of a read has removed an entry that it had executed. Its state then shows what no log has. */
     private static boolean hasLeftItsLog(Operation read, Result result) {
         long executed = 0;
-        for (Noted noted : result.run().trace().of(Noted.class).filter(one -> one.node().equals(read.servedBy())).toList()) {
-            if (noted.fact() instanceof Fact.Truncate truncate && truncate.fromIndex() <= executed) {
+        for (Noted noted : result.run()
+                .trace()
+                .of(Noted.class)
+                .filter(one -> one.node().equals(read.servedBy()))
+                .toList()) {
+            if (noted.fact() instanceof Fact.Truncate truncate
+                    && truncate.fromIndex() <= executed) {
                 return true;
             }
-            executed = noted.fact() instanceof Fact.Apply apply ? apply.entry().position() : noted.fact() instanceof Fact.Recover ? 0 : executed;
+            executed = noted.fact() instanceof Fact.Apply apply
+                    ? apply.entry().position()
+                    : noted.fact() instanceof Fact.Recover ? 0 : executed;
         }
         return false;
     }
@@ -166,7 +174,11 @@ final class FinalReadsJudge implements Judge {
                 && !(cluster.settings().choice("reads-from").equals("all")
                         && readsAtAllAndAtOne(result));
         // A node may keep a copy for others and still not count itself among the replicas.
-        boolean sameRing = Result.versions(cluster).map(version -> version.has("replicas") ? version.number("replicas") : 0).distinct().count() == 1;
+        boolean sameRing = Result.versions(cluster)
+                        .map(version -> version.has("replicas") ? version.number("replicas") : 0)
+                        .distinct()
+                        .count()
+                == 1;
         return ownCopies.containsAll(shard.nodes()) && !asksOthers && sameRing;
     }
 

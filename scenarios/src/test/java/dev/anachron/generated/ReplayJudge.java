@@ -10,8 +10,8 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.result.DamagedResultException;
 import dev.anachron.scenario.Scenario;
-import dev.anachron.write.DamagedResultException;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

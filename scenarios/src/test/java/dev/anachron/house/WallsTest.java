@@ -41,9 +41,8 @@ class WallsTest {
     private static final String[] SIM_CORE = packages(
             "base guest spi protocol network storage history trace client workload fault check scenario"
                     + " engine explain");
-    private static final String[] REPORTS = packages(
-            "json pack report figure chart diagram film page render scene store write export"
-                    + " sweep");
+    private static final String[] REPORTS =
+            packages("codec report picture player page store result export sweep");
     private static final String[] SCENARIOS =
             packages("text load library program histories run lab cli browser wasm");
 

@@ -38,7 +38,7 @@ import java.util.Set;
 public record Rewording(Set<Label> labels) {
     public static final Rewording ALL = new Rewording(EnumSet.allOf(Label.class));
 
-    /** Characters that {@link dev.anachron.render.TextWidth} takes to be equally wide. */
+    /** Characters that {@link dev.anachron.picture.render.TextWidth} takes to be equally wide. */
     private static final List<String> EQUALLY_WIDE = List.of(
             "abcdeghknopquvxyz", "ilj", "frts", "mw", "ABCDEFGHKLNOPQRSTUVXYZ", "MW", "|!", "⇹⇥");
 

@@ -1,12 +1,11 @@
 package dev.anachron.rewording;
 
-import dev.anachron.explain.Narrator;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
+import dev.anachron.explain.Narrator;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
@@ -22,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,7 +89,8 @@ class RewordingTest {
         Narrator narrator = new Narrator(judged.dossier());
         return Stream.concat(judged.findings().stream(), judged.limits().stream())
                 .flatMap(finding -> judged.claims(finding).stream())
-                .map(claim -> claim.getClass().getSimpleName() + " " + claim.atNanos() + " " + narrator.sentence(claim).parties())
+                .map(claim -> claim.getClass().getSimpleName() + " " + claim.atNanos() + " "
+                        + narrator.sentence(claim).parties())
                 .toList();
     }
 

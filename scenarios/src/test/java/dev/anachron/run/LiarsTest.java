@@ -6,7 +6,7 @@ import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.lattice.Court;
+import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.lattice.Level;
 import dev.anachron.engine.Run;
@@ -140,7 +140,7 @@ class LiarsTest {
                 .findFirst()
                 .orElseThrow();
         Run run = Simulation.run(variant.setup(), seed);
-        return Court.judge(Checkers.ALL, new Dossier(run.history(), run.trace()));
+        return CheckerRunner.judge(Checkers.ALL, new Dossier(run.history(), run.trace()));
     }
 
     private static SortedSet<String> those(

@@ -8,7 +8,7 @@ import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.lattice.Court;
+import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
@@ -47,8 +47,9 @@ class ToldAloneTest {
                     .filter(checker -> !ABOUT_VERSIONS.contains(checker.name()))
                     .toList();
             Map<String, Verdict> known =
-                    Court.judge(models, new Dossier(run.history(), run.trace()));
-            Map<String, Verdict> told = Court.judge(models, Dossier.of(told(run.history())));
+                    CheckerRunner.judge(models, new Dossier(run.history(), run.trace()));
+            Map<String, Verdict> told =
+                    CheckerRunner.judge(models, Dossier.of(told(run.history())));
             known.forEach((model, verdict) -> {
                 Verdict other = told.get(model);
                 if (other != null

@@ -1,8 +1,8 @@
 package dev.anachron.check;
 
-import dev.anachron.check.measure.StalenessTime;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.measure.StalenessTime;
 import dev.anachron.check.measure.Waits;
 
 import java.util.List;
@@ -31,7 +31,9 @@ public record Limit(Measure measure, String text, DoublePredicate kept) {
         }
         List<Evidence> evidence = measure instanceof CountedErrors errors
                 ? errors.example(run)
-                : measure instanceof StalenessTime staleness ? staleness.example(run) : Waits.evidence(measure.name(), run);
+                : measure instanceof StalenessTime staleness
+                        ? staleness.example(run)
+                        : Waits.evidence(measure.name(), run);
         return Verdict.invalid(
                 "It is " + Digits.text(number, 3) + measure.unit() + ", not"
                         + text.substring(measure.name().length()) + ".",

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * client/c1},
  * {@code disk/n2}, {@code handler/n2}, {@code fault/2000000000ns}.
  */
-final class Kernel implements Charges {
+final class Kernel implements FaultCounters {
     private final long seed;
     private final Setup setup;
     private final RandomStream random;
@@ -252,8 +252,9 @@ final class Kernel implements Charges {
     }
 
     private SimProcess add(NodeId id, ClockError error, Work work) {
-        if (parties.size() == Post.PARTIES_AT_MOST) {
-            throw new IllegalArgumentException("more than " + Post.PARTIES_AT_MOST + " parties");
+        if (parties.size() == MessageDispatcher.PARTIES_AT_MOST) {
+            throw new IllegalArgumentException(
+                    "more than " + MessageDispatcher.PARTIES_AT_MOST + " parties");
         }
         RandomStream disk = random.child("disk").child(id.name());
         // What is constant draws nothing, and needs no stream that would be in the hash.
@@ -466,7 +467,7 @@ final class Kernel implements Charges {
     }
 
     void restart(SimProcess process, int fault) {
-        Culprits crashes = process.downBy;
+        ActiveFaults crashes = process.downBy;
         int unreadableBy = process.disk.recover();
         if (unreadableBy == Disk.NOBODY) {
             Node fresh = create(process);
@@ -476,7 +477,7 @@ final class Kernel implements Charges {
         } else {
             recorder.processChanged(loop.nowNanos(), process, Change.REFUSED, unreadableBy);
             count(unreadableBy, "startsRefused");
-            process.downBy = Culprits.NONE.with(unreadableBy);
+            process.downBy = ActiveFaults.NONE.with(unreadableBy);
         }
         crashes.forEach(crash -> {
             if (!actsOnAnybody(crash)) {

@@ -2,11 +2,11 @@ package dev.anachron.engine;
 
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.InsightEvents;
-import dev.anachron.trace.Legs;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceSink;
 import dev.anachron.trace.TraceStore;
+import dev.anachron.trace.WarsLatencies;
 
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
@@ -66,7 +66,7 @@ public final class SecondLook {
         if (probing.clients().isEmpty()) {
             return run;
         }
-        Legs legs = new Legs(probing.clients(), probing.trials());
+        WarsLatencies legs = new WarsLatencies(probing.clients(), probing.trials());
         Setup longer = setup.lasting(probing.endNanos());
         new Kernel(longer, run.seed(), new Recorder(false, legs), null).runUntil(legs::enough);
         return run.with(legs.visibility(probing.stepNanos()));

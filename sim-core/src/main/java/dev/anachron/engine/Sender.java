@@ -15,11 +15,11 @@ import java.util.List;
 final class Sender {
     private record Traitor(int by, Betrayal betrayal) {}
 
-    private final Post post;
-    private final Charges charges;
+    private final MessageDispatcher post;
+    private final FaultCounters charges;
     private final List<Traitor> traitors = new ArrayList<>();
 
-    Sender(Post post, Charges charges) {
+    Sender(MessageDispatcher post, FaultCounters charges) {
         this.charges = charges;
         this.post = post;
     }

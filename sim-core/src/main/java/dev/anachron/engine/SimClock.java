@@ -23,18 +23,18 @@ final class SimClock implements LocalClock {
     /** The time that its clocks would show without faults. */
     private final ClockLine untouched;
 
-    private final Charges charges;
+    private final FaultCounters charges;
     /** The last fault that changed a clock. */
-    private int setBy = Charges.NOBODY;
+    private int setBy = FaultCounters.NOBODY;
 
     /** The last fault that changed the speed. */
-    private int pacedBy = Charges.NOBODY;
+    private int pacedBy = FaultCounters.NOBODY;
     /** The speeds of all faults that are not over; the latest one counts. */
     private final List<Pace> paces = new ArrayList<>();
 
     private record Pace(int by, long driftPpb) {}
 
-    SimClock(ClockError own, EventLoop loop, Charges charges) {
+    SimClock(ClockError own, EventLoop loop, FaultCounters charges) {
         this.charges = charges;
         this.loop = loop;
         this.own = own;
@@ -60,7 +60,7 @@ final class SimClock implements LocalClock {
         long shown = read(wall);
         Interval interval = around(shown);
         long now = loop.nowNanos();
-        if (setBy != Charges.NOBODY
+        if (setBy != FaultCounters.NOBODY
                 && !interval.contains(now)
                 && around(untouched.at(now)).contains(now)) {
             charges.count(setBy, "intervalsWrong");
@@ -76,7 +76,7 @@ final class SimClock implements LocalClock {
 
     private long read(ClockLine line) {
         long now = loop.nowNanos();
-        if (setBy != Charges.NOBODY) {
+        if (setBy != FaultCounters.NOBODY) {
             charge(setBy, line.errorAt(now), untouched.errorAt(now));
         }
         return line.at(now);
@@ -117,7 +117,7 @@ final class SimClock implements LocalClock {
      * @param trueNanos the instant at the clock's current speed
      */
     long trueAtOwnPace(long localNanos, long trueNanos) {
-        return pacedBy == Charges.NOBODY
+        return pacedBy == FaultCounters.NOBODY
                 ? trueNanos
                 : monotonic
                         .drifting(loop.nowNanos(), own.driftPpb())
@@ -126,7 +126,7 @@ final class SimClock implements LocalClock {
 
     /** Charges a fault for a timer that fired at another instant than without the fault. */
     void rang(long dueNanos, long properlyDueNanos) {
-        if (pacedBy != Charges.NOBODY
+        if (pacedBy != FaultCounters.NOBODY
                 && Math.abs(dueNanos - properlyDueNanos) >= NOTICEABLE_NANOS) {
             charges.count(pacedBy, dueNanos > properlyDueNanos ? "timersLate" : "timersEarly");
         }

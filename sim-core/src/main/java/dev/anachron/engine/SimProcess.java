@@ -39,22 +39,22 @@ final class SimProcess {
     final SimClock clock;
     final Disk<Durable> disk;
     /** The faults that keep it down, and those that hold it frozen. */
-    Culprits downBy = Culprits.NONE;
+    ActiveFaults downBy = ActiveFaults.NONE;
 
-    Culprits frozenBy = Culprits.NONE;
+    ActiveFaults frozenBy = ActiveFaults.NONE;
     /** The faults that make its writes wait, and those that make them fail. */
-    Culprits stalledBy = Culprits.NONE;
+    ActiveFaults stalledBy = ActiveFaults.NONE;
 
-    Culprits fullBy = Culprits.NONE;
+    ActiveFaults fullBy = ActiveFaults.NONE;
 
     /** The faults that will freeze it in the middle of its next handler. */
-    private Culprits freezesWithin = Culprits.NONE;
+    private ActiveFaults freezesWithin = ActiveFaults.NONE;
 
     private final Kernel kernel;
     private final EventLoop loop;
     private final Recorder recorder;
-    private final Charges charges;
-    private final Post post;
+    private final FaultCounters charges;
+    private final MessageDispatcher post;
     final Sender sender;
     final WorkTime workTime;
 
@@ -101,7 +101,7 @@ final class SimProcess {
         this.loop = kernel.loop();
         this.recorder = kernel.recorder();
         this.charges = kernel;
-        this.post = new Post(this, kernel);
+        this.post = new MessageDispatcher(this, kernel);
         this.sender = new Sender(post, kernel);
         this.workTime = workTime;
         this.job = new Job(id, loop, new Job.Owner() {
@@ -169,7 +169,7 @@ final class SimProcess {
     void start(Node fresh) {
         node = fresh;
         starting = true;
-        downBy = Culprits.NONE;
+        downBy = ActiveFaults.NONE;
         recorder.causedBy(TraceEvent.NO_INPUT);
         effects.open(TraceEvent.NO_INPUT);
         try {
@@ -193,8 +193,8 @@ final class SimProcess {
         requestsWaiting = 0;
         late.clear();
         timers.clear();
-        frozenBy = Culprits.NONE;
-        freezesWithin = Culprits.NONE;
+        frozenBy = ActiveFaults.NONE;
+        freezesWithin = ActiveFaults.NONE;
         recorder.processChanged(loop.nowNanos(), this, Change.CRASHED, byFault);
         kernel.changed(this);
     }
@@ -217,7 +217,7 @@ final class SimProcess {
 
     private void interrupt() {
         freezesWithin.forEach(this::pause);
-        freezesWithin = Culprits.NONE;
+        freezesWithin = ActiveFaults.NONE;
     }
 
     /** Work that waited while the process was frozen joins the backlog: messages first, then late timers. */
@@ -277,14 +277,19 @@ final class SimProcess {
             post.refuse(from, message, word, Effect.RECEIVER_DOWN, downBy.last());
             charges.count(downBy.last(), "messagesDropped");
         } else if (message instanceof Request && isFull()) {
-            post.refuse(from, message, word, Effect.QUEUE_FULL, Charges.NOBODY);
+            post.refuse(from, message, word, Effect.QUEUE_FULL, FaultCounters.NOBODY);
         } else if (job.isFrozen()) {
             door.add(message, word, loop.nowNanos());
             requestsWaiting += message instanceof Request ? 1 : 0;
             charges.count(frozenBy.last(), "messagesWaited");
         } else if (writing && message.isUrgent()) {
             recorder.delivered(
-                    loop.nowNanos(), loop.nowNanos(), Post.number(word), from, this, message);
+                    loop.nowNanos(),
+                    loop.nowNanos(),
+                    MessageDispatcher.number(word),
+                    from,
+                    this,
+                    message);
             handleUrgent(() -> node().onMessage(from, message, urgent), message.text());
         } else if (job.isBusy()) {
             backlog.add(message, word, loop.nowNanos());
@@ -316,7 +321,8 @@ final class SimProcess {
     }
 
     private void deliver(NodeId from, Message message, long word, long arrivedNanos) {
-        recorder.delivered(loop.nowNanos(), arrivedNanos, Post.number(word), from, this, message);
+        recorder.delivered(
+                loop.nowNanos(), arrivedNanos, MessageDispatcher.number(word), from, this, message);
         effects.open(recorder.cause());
         try {
             node().onMessage(from, message, effects);
@@ -454,7 +460,7 @@ final class SimProcess {
             backlog.removeFirst();
             if (word >= 0) {
                 requestsWaiting -= work instanceof Request ? 1 : 0;
-                deliver(Post.sender(kernel, word), (Message) work, word, atNanos);
+                deliver(MessageDispatcher.sender(kernel, word), (Message) work, word, atNanos);
             } else {
                 fireWaiting((Timer) work, ~word, atNanos);
             }

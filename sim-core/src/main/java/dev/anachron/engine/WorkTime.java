@@ -25,7 +25,7 @@ final class WorkTime {
 
     private final RandomStream handler;
     private final RandomStream disk;
-    private final Charges charges;
+    private final FaultCounters charges;
     private final List<Slowness> slow = new ArrayList<>();
     private final List<SlowWrites> slowWrites = new ArrayList<>();
 
@@ -37,7 +37,7 @@ final class WorkTime {
      * @param disk the random draws for writes
      * @param charges counts the effects of faults
      */
-    WorkTime(Work work, RandomStream handler, RandomStream disk, Charges charges) {
+    WorkTime(Work work, RandomStream handler, RandomStream disk, FaultCounters charges) {
         this.charges = charges;
         this.work = work;
         this.handler = handler;

@@ -1,10 +1,12 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import java.util.List;
 import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+
 /**
  * The faults and wrong clocks without which a violation does not happen, as far as other runs have shown it.
  *
@@ -13,9 +15,14 @@ import java.util.function.ToIntFunction;
  * @param effective whether a strike had any effect
  * @param planned the number in the scenario of the fault that struck
  */
-public record Causes(List<Way> ways, boolean complete, Predicate<FaultChanged> effective, ToIntFunction<FaultChanged> planned) {
+public record Causes(
+        List<Way> ways,
+        boolean complete,
+        Predicate<FaultChanged> effective,
+        ToIntFunction<FaultChanged> planned) {
     /** No other run was made. */
-    public static final Causes UNKNOWN = new Causes(List.of(), false, strike -> true, FaultChanged::fault);
+    public static final Causes UNKNOWN =
+            new Causes(List.of(), false, strike -> true, FaultChanged::fault);
 
     /**
      * A smallest set of disturbances that is enough.

@@ -1,31 +1,32 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.CausalGraph;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Search;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import java.util.Objects;
-import dev.anachron.history.Operation;
-import java.util.function.Predicate;
-import dev.anachron.trace.Reason;
-import dev.anachron.trace.ReplicaState;
-import dev.anachron.base.Search;
-import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Set;
-import dev.anachron.base.SimTime;
-import dev.anachron.trace.Span;
-import java.util.stream.Stream;
-import dev.anachron.trace.TraceEvent;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.anachron.base.Version;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Follows a change forward: who made it, where its copies ended on their way to other nodes, and how nodes lost it. */
 final class ChangePaths {
     private static final int LOSSES_AT_MOST = 5;
@@ -47,7 +48,10 @@ final class ChangePaths {
 
     /** When the first node had it; this other moment if none did. */
     long madeNanos(long otherwiseNanos) {
-        return copies.gains.values().stream().mapToLong(Noted::atNanos).min().orElse(otherwiseNanos);
+        return copies.gains.values().stream()
+                .mapToLong(Noted::atNanos)
+                .min()
+                .orElse(otherwiseNanos);
     }
 
     /** Tells who led when it was made, who made it, and when its client was told. */
@@ -55,13 +59,18 @@ final class ChangePaths {
         Noted made = copies.presence().made();
         List<Noted> leaders = story.timeline().leaderships().stream()
                 .map(Span::began)
-                .filter(noted -> change.version().epoch() > 0 && ((Fact.Role) noted.fact()).epoch() == change.version().epoch())
+                .filter(noted -> change.version().epoch() > 0
+                        && ((Fact.Role) noted.fact()).epoch()
+                                == change.version().epoch())
                 .filter(noted -> noted.atNanos() <= untilNanos)
                 .toList();
         if (leaders.stream().map(Noted::node).distinct().count() > 1) {
             FactStory.tellRivals(leaders, story);
         } else {
-            leaders.stream().filter(noted -> made == null || noted.atNanos() <= made.atNanos()).reduce((one, later) -> later).ifPresent(story::state);
+            leaders.stream()
+                    .filter(noted -> made == null || noted.atNanos() <= made.atNanos())
+                    .reduce((one, later) -> later)
+                    .ifPresent(story::state);
         }
         if (made != null) {
             story.add(new Copy.Made(made.atNanos(), change, made));
@@ -74,12 +83,16 @@ final class ChangePaths {
 
     /** Tells which nodes had it at a moment; returns those that did not. */
     List<NodeId> tellHolders(long atNanos) {
-        Copies then = new Copies(change, story.part, Math.min(atNanos, story.trace().events().endNanos()));
+        Copies then = new Copies(
+                change, story.part, Math.min(atNanos, story.trace().events().endNanos()));
         List<NodeId> with = then.holders();
-        List<ReplicaState> others = then.states.values().stream().filter(state -> !with.contains(state.node())).toList();
+        List<ReplicaState> others = then.states.values().stream()
+                .filter(state -> !with.contains(state.node()))
+                .toList();
         if (then.presence() instanceof VersionPresence versions) {
             List<NodeId> greater = others.stream()
-                    .filter(state -> state.versions(versions.key()).stream().anyMatch(version -> version.compareTo(change.version()) > 0))
+                    .filter(state -> state.versions(versions.key()).stream()
+                            .anyMatch(version -> version.compareTo(change.version()) > 0))
                     .map(ReplicaState::node)
                     .toList();
             if (then.gains.isEmpty() && !greater.isEmpty()) {
@@ -87,9 +100,14 @@ final class ChangePaths {
             } else if (then.keepers().equals(with) && versions.made() != null) {
                 story.add(new Copy.Holders(atNanos, change, with, List.of()));
             }
-            return story.part.shard().nodes().stream().filter(node -> !with.contains(node)).toList();
+            return story.part.shard().nodes().stream()
+                    .filter(node -> !with.contains(node))
+                    .toList();
         }
-        List<NodeId> without = others.stream().filter(state -> !state.lastEntry().equals(Version.NONE)).map(ReplicaState::node).toList();
+        List<NodeId> without = others.stream()
+                .filter(state -> !state.lastEntry().equals(Version.NONE))
+                .map(ReplicaState::node)
+                .toList();
         if (!with.isEmpty()) {
             story.add(new Copy.Holders(atNanos, change, with, without));
         }
@@ -100,7 +118,8 @@ final class ChangePaths {
     boolean tellLosses(Predicate<NodeId> concerned) {
         Map<List<Object>, Copy> together = new LinkedHashMap<>();
         copies.losses.forEach((event, loss) -> {
-            if (concerned.test(new NodeId(event.place())) && (together.size() < LOSSES_AT_MOST || together.containsKey(kind(loss)))) {
+            if (concerned.test(new NodeId(event.place()))
+                    && (together.size() < LOSSES_AT_MOST || together.containsKey(kind(loss)))) {
                 together.merge(kind(loss), loss, ChangePaths::together);
                 story.goBackFrom(event);
             }
@@ -113,16 +132,28 @@ final class ChangePaths {
     private static List<Object> kind(Copy loss) {
         Object how = loss instanceof Copy.Replaced replaced
                 ? List.of(replaced.held(), replaced.by())
-                : ((Copy.Gone) loss).event() instanceof Noted noted ? noted.fact() : ((Copy.Gone) loss).down();
+                : ((Copy.Gone) loss).event() instanceof Noted noted
+                        ? noted.fact()
+                        : ((Copy.Gone) loss).down();
         return List.of(how, (loss.atNanos() + SimTime.MILLI / 2) / SimTime.MILLI);
     }
 
     private static Copy together(Copy one, Copy other) {
         if (one instanceof Copy.Gone gone) {
-            return new Copy.Gone(gone.atNanos(), gone.change(), MessageEnds.union(gone.nodes(), ((Copy.Gone) other).nodes()), gone.event(), gone.down());
+            return new Copy.Gone(
+                    gone.atNanos(),
+                    gone.change(),
+                    MessageEnds.union(gone.nodes(), ((Copy.Gone) other).nodes()),
+                    gone.event(),
+                    gone.down());
         }
         Copy.Replaced replaced = (Copy.Replaced) one;
-        return new Copy.Replaced(replaced.atNanos(), replaced.change(), MessageEnds.union(replaced.nodes(), ((Copy.Replaced) other).nodes()), replaced.held(), replaced.by());
+        return new Copy.Replaced(
+                replaced.atNanos(),
+                replaced.change(),
+                MessageEnds.union(replaced.nodes(), ((Copy.Replaced) other).nodes()),
+                replaced.held(),
+                replaced.by());
     }
 
     /** Tells of the first leader without it, and of the nodes that had it and voted for that leader. */
@@ -133,8 +164,11 @@ final class ChangePaths {
             return;
         }
         story.state(election);
-        FactStory.votes(election, story.trace()).filter(vote -> copies.gains.containsKey(vote.node())).forEach(story::state);
-        if (madeNanos(SimTime.NEVER) <= election.atNanos() && !without.last().equals(change.version())) {
+        FactStory.votes(election, story.trace())
+                .filter(vote -> copies.gains.containsKey(vote.node()))
+                .forEach(story::state);
+        if (madeNanos(SimTime.NEVER) <= election.atNanos()
+                && !without.last().equals(change.version())) {
             story.add(without);
         }
     }
@@ -145,15 +179,24 @@ final class ChangePaths {
             return;
         }
         List<Noted> facts = versions.older.keySet().stream()
-                .filter(noted -> noted.atNanos() > sinceNanos && !copies.losses.containsKey(noted) && concerned.test(((Fact.Stored) noted.fact()).version()))
+                .filter(noted -> noted.atNanos() > sinceNanos
+                        && !copies.losses.containsKey(noted)
+                        && concerned.test(((Fact.Stored) noted.fact()).version()))
                 .limit(LOSSES_AT_MOST)
                 .toList();
         CausalGraph.causes(story.trace().events(), facts).forEach((event, links) -> {
             Noted noted = (Noted) event;
             Fact.Written older = versions.write(((Fact.Stored) noted.fact()).version());
-            NodeId from = !links.isEmpty() && links.get(0).input() instanceof Delivered message ? message.from() : null;
-            if (older != null && (from != null || noted.cause() == TraceEvent.NO_INPUT) && noted.atNanos() <= story.trace().events().endNanos()) {
-                boolean hint = from != null && versions.older.getOrDefault(noted, Collections.emptySortedSet()).contains(from);
+            NodeId from = !links.isEmpty() && links.get(0).input() instanceof Delivered message
+                    ? message.from()
+                    : null;
+            if (older != null
+                    && (from != null || noted.cause() == TraceEvent.NO_INPUT)
+                    && noted.atNanos() <= story.trace().events().endNanos()) {
+                boolean hint = from != null
+                        && versions.older
+                                .getOrDefault(noted, Collections.emptySortedSet())
+                                .contains(from);
                 story.add(new Copy.Older(noted.atNanos(), noted.node(), older, from, hint));
             }
         });
@@ -167,10 +210,15 @@ final class ChangePaths {
         MessageEnds carriers = new MessageEnds(story, neededNanos);
         MessageEnds others = new MessageEnds(story, neededNanos);
         Reasons refusals = new Reasons();
-        Set<Integer> gaining = copies.gains.values().stream().map(Noted::cause).filter(cause -> cause != TraceEvent.NO_INPUT).collect(Collectors.toCollection(TreeSet::new));
+        Set<Integer> gaining = copies.gains.values().stream()
+                .map(Noted::cause)
+                .filter(cause -> cause != TraceEvent.NO_INPUT)
+                .collect(Collectors.toCollection(TreeSet::new));
         long sinceNanos = madeNanos(neededNanos);
         Map<Integer, Reason> reasons = new TreeMap<>();
-        Reasons.between(story.trace(), sinceNanos, neededNanos).stream().filter(reason -> reason.kind() == Reason.Kind.REFUSES).forEach(reason -> reasons.put(reason.cause(), reason));
+        Reasons.between(story.trace(), sinceNanos, neededNanos).stream()
+                .filter(reason -> reason.kind() == Reason.Kind.REFUSES)
+                .forEach(reason -> reasons.put(reason.cause(), reason));
         for (TraceEvent event : story.trace().events()) {
             if (carriers.isOver(event) && others.isOver(event)) {
                 break;
@@ -181,19 +229,36 @@ final class ChangePaths {
                 Reason reason = reasons.get(((Delivered) event).number());
                 if (reason != null) {
                     refusals.add(reason, handled.message().type());
-                } else if (copies.presence() instanceof VersionPresence && untilNanos != SimTime.NEVER && !copies.gains.containsKey(handled.to()) && names(handled)) {
+                } else if (copies.presence() instanceof VersionPresence
+                        && untilNanos != SimTime.NEVER
+                        && !copies.gains.containsKey(handled.to())
+                        && names(handled)) {
                     carriers.count(handled, Path.End.IGNORED, TraceEvent.NO_FAULT, event.atNanos());
                 }
-            } else if (event instanceof Sent sent && sent.atNanos() >= sinceNanos && sent.atNanos() <= neededNanos && isNode(sent.from()) && isNode(sent.to())) {
-                (lacking.contains(sent.to()) && (gaining.contains(sent.cause()) || names(sent)) ? carriers : others).follow(sent);
+            } else if (event instanceof Sent sent
+                    && sent.atNanos() >= sinceNanos
+                    && sent.atNanos() <= neededNanos
+                    && isNode(sent.from())
+                    && isNode(sent.to())) {
+                (lacking.contains(sent.to()) && (gaining.contains(sent.cause()) || names(sent))
+                                ? carriers
+                                : others)
+                        .follow(sent);
             }
         }
-        List<Path> ends = Stream.<Path>concat(carriers.ends().stream(), refusals.refusals().stream()).limit(ENDS_AT_MOST).toList();
+        List<Path> ends = Stream.<Path>concat(
+                        carriers.ends().stream(), refusals.refusals().stream())
+                .limit(ENDS_AT_MOST)
+                .toList();
         ends.forEach(story::add);
-        if (!lacking.isEmpty() && ends.stream().noneMatch(end -> end instanceof Path.Messages some && carriers.isNeeded(some))) {
+        if (!lacking.isEmpty()
+                && ends.stream()
+                        .noneMatch(end ->
+                                end instanceof Path.Messages some && carriers.isNeeded(some))) {
             others.ends().stream()
                     .filter(some -> story.causes.known() && others.isNeeded(some))
-                    .min(Comparator.comparing((Path.Messages some) -> Collections.disjoint(some.to(), lacking)))
+                    .min(Comparator.comparing(
+                            (Path.Messages some) -> Collections.disjoint(some.to(), lacking)))
                     .ifPresent(story::add);
         }
     }

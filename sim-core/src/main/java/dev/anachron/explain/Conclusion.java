@@ -1,13 +1,14 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.check.lock.FencedWrites;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
 import dev.anachron.base.Value;
+import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** A claim at the end of a story. Only a {@link Cause} names faults, and only those that other runs have confirmed. */
 public sealed interface Conclusion extends Claim {
     /**
@@ -27,14 +28,20 @@ public sealed interface Conclusion extends Claim {
      * @param left the nodes that still have it, and do not pass it on
      * @param remaining the value that the replicas have together, if the store says it
      */
-    record Lost(long atNanos, Change change, List<NodeId> left, @Nullable Value remaining) implements Conclusion {}
+    record Lost(
+            long atNanos,
+            Change change,
+            List<NodeId> left,
+            @Nullable Value remaining) implements Conclusion {}
 
     /**
      * An answer lacked a change that had been done before.
      *
      * @param sinceNanos when that was acknowledged, or else committed
      */
-    record Stale(long atNanos, Operation operation, Change change, long sinceNanos, boolean acknowledged) implements Conclusion, OfOperation {}
+    record Stale(
+            long atNanos, Operation operation, Change change, long sinceNanos, boolean acknowledged)
+            implements Conclusion, OfOperation {}
 
     /**
      * A read contradicts an earlier one.
@@ -42,10 +49,17 @@ public sealed interface Conclusion extends Claim {
      * @param older whether it returned an older version
      * @param item one that the earlier read had and this one lacks
      */
-    record WentBack(long atNanos, Operation operation, Operation before, boolean older, @Nullable Value item) implements Conclusion, OfOperation {}
+    record WentBack(
+            long atNanos,
+            Operation operation,
+            Operation before,
+            boolean older,
+            @Nullable Value item)
+            implements Conclusion, OfOperation {}
 
     /** Two changes were each answered by a node that had never had the other one. */
-    record Apart(long atNanos, Operation operation, Operation other) implements Conclusion, OfOperation {}
+    record Apart(long atNanos, Operation operation, Operation other)
+            implements Conclusion, OfOperation {}
 
     /** One request took effect more than once. */
     record DoneAgain(long atNanos, int count) implements Conclusion {}
@@ -54,14 +68,17 @@ public sealed interface Conclusion extends Claim {
     record Unwritten(long atNanos, Operation operation) implements Conclusion, OfOperation {}
 
     /** A single copy could not have given an answer, and the trace does not show how the store came to give it. */
-    record Unexplained(long atNanos, Operation operation, @Nullable Value item) implements Conclusion, OfOperation {}
+    record Unexplained(
+            long atNanos, Operation operation, @Nullable Value item)
+            implements Conclusion, OfOperation {}
 
     /**
      * Reads found nothing where a value had been.
      *
      * @param deletion the last change before the first of them
      */
-    record Empty(long atNanos, Operation operation, long count, long untilNanos, Operation deletion) implements Conclusion, OfOperation {}
+    record Empty(long atNanos, Operation operation, long count, long untilNanos, Operation deletion)
+            implements Conclusion, OfOperation {}
 
     /**
      * A client wrote while another one held its lock, or an older write came after a newer one.
@@ -69,7 +86,12 @@ public sealed interface Conclusion extends Claim {
      * @param successor the client that had the lock after the late writer
      * @param both whether the successor had written, too
      */
-    record SharedLock(long atNanos, Operation operation, @Nullable NodeId successor, boolean both, FencedWrites.@Nullable LostUpdate update)
+    record SharedLock(
+            long atNanos,
+            Operation operation,
+            @Nullable NodeId successor,
+            boolean both,
+            FencedWrites.@Nullable LostUpdate update)
             implements Conclusion, OfOperation {}
 
     /** Facts contradict an invariant; the last one broke it. */
@@ -82,11 +104,20 @@ public sealed interface Conclusion extends Claim {
      * @param healedNanos the end of the last fault, if it ended in that time; otherwise {@link SimTime#NEVER}
      * @param lasted whether it lasted to the end of the run
      */
-    record Outage(long atNanos, long fromNanos, NodeId client, String shard, List<Path> seen, long healedNanos, boolean lasted)
+    record Outage(
+            long atNanos,
+            long fromNanos,
+            NodeId client,
+            String shard,
+            List<Path> seen,
+            long healedNanos,
+            boolean lasted)
             implements Conclusion {}
 
     /** Leaders changed again and again. */
-    record Elections(long atNanos, long fromNanos, String shard, long count, List<StepDown> stepDowns) implements Conclusion {
+    record Elections(
+            long atNanos, long fromNanos, String shard, long count, List<StepDown> stepDowns)
+            implements Conclusion {
         /**
          * Leaders stopped leading for the same reason.
          *
@@ -97,11 +128,14 @@ public sealed interface Conclusion extends Claim {
     }
 
     /** Beside the story: the read that went back furthest. */
-    record Furthest(long atNanos, Operation operation, Operation before) implements Conclusion, OfOperation {}
+    record Furthest(long atNanos, Operation operation, Operation before)
+            implements Conclusion, OfOperation {}
 
     /** Beside the story: of this many stale reads, the one with the oldest answer. */
-    record Stalest(long atNanos, Operation operation, long staleNanos, long count) implements Conclusion, OfOperation {}
+    record Stalest(long atNanos, Operation operation, long staleNanos, long count)
+            implements Conclusion, OfOperation {}
 
     /** Beside the story: most of the lost writes were acknowledged while one fault lasted. */
-    record LostDuring(long atNanos, FaultChanged strike, long endNanos, long count, long total) implements Conclusion {}
+    record LostDuring(long atNanos, FaultChanged strike, long endNanos, long count, long total)
+            implements Conclusion {}
 }

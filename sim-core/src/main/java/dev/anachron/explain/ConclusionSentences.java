@@ -1,19 +1,21 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import java.util.stream.Collectors;
 import dev.anachron.base.Command;
 import dev.anachron.base.Digits;
-import dev.anachron.spi.Fact;
-import dev.anachron.check.lock.FencedWrites;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.history.Operation;
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.base.SimTime;
-import java.util.stream.Stream;
 import dev.anachron.base.Value;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The sentences with which stories end. */
 record ConclusionSentences(Notation say) {
     String of(Conclusion conclusion) {
@@ -30,30 +32,46 @@ record ConclusionSentences(Notation say) {
         } else if (conclusion instanceof Conclusion.Outage outage) {
             return outage(outage);
         } else if (conclusion instanceof Conclusion.Elections elections) {
-            return "So there were " + elections.count() + " elections " + (elections.shard().isEmpty() ? "" : "in " + elections.shard() + " ")
+            return "So there were " + elections.count() + " elections "
+                    + (elections.shard().isEmpty() ? "" : "in " + elections.shard() + " ")
                     + "within " + SimTime.length(elections.atNanos() - elections.fromNanos()) + "."
-                    + elections.stepDowns().stream().map(this::stepDown).collect(Collectors.joining());
+                    + elections.stepDowns().stream()
+                            .map(this::stepDown)
+                            .collect(Collectors.joining());
         }
         Conclusion.LostDuring most = (Conclusion.LostDuring) conclusion;
-        return most.strike().description().sentence() + " " + most.count() + " of the " + most.total()
-                + " lost writes were acknowledged before that ended, at " + SimTime.moment(most.endNanos()) + ".";
+        return most.strike().description().sentence() + " " + most.count() + " of the "
+                + most.total() + " lost writes were acknowledged before that ended, at "
+                + SimTime.moment(most.endNanos()) + ".";
     }
 
     private String cause(Conclusion.Cause cause) {
         List<List<String>> ways = cause.ways().stream()
-                .map(way -> Stream.concat(way.faults().stream().map(strike -> named(strike, cause)), way.clocks().stream().map(node -> "the wrong clock of " + say.name(node))).toList())
+                .map(way -> Stream.concat(
+                                way.faults().stream().map(strike -> named(strike, cause)),
+                                way.clocks().stream()
+                                        .map(node -> "the wrong clock of " + say.name(node)))
+                        .toList())
                 .toList();
         if (ways.isEmpty()) {
             return "Which faults this needs is not known; `anachron blame` finds out.";
         } else if (ways.get(0).isEmpty()) {
             return "It happens without any fault, too.";
         } else if (ways.size() > 1) {
-            return "Each of these is enough for it: " + ways.stream().map(way -> String.join(" with ", way)).collect(Collectors.joining("; ")) + ".";
+            return "Each of these is enough for it: "
+                    + ways.stream()
+                            .map(way -> String.join(" with ", way))
+                            .collect(Collectors.joining("; "))
+                    + ".";
         }
         List<String> way = ways.get(0);
-        String all = way.size() == 1 ? way.get(0) : String.join(", ", way.subList(0, way.size() - 1)) + " and " + way.get(way.size() - 1);
+        String all = way.size() == 1
+                ? way.get(0)
+                : String.join(", ", way.subList(0, way.size() - 1)) + " and "
+                        + way.get(way.size() - 1);
         if (!cause.complete()) {
-            return Notation.capitalised(all) + (way.size() == 1 ? " is" : " together are") + " enough for it; other faults may be, too.";
+            return Notation.capitalised(all) + (way.size() == 1 ? " is" : " together are")
+                    + " enough for it; other faults may be, too.";
         }
         return way.size() == 1
                 ? "The cause is " + all + ": without it, this does not happen."
@@ -63,26 +81,40 @@ record ConclusionSentences(Notation say) {
     /** Faults of one type and moment are told apart by their labels. */
     private static String named(FaultChanged strike, Conclusion.Cause cause) {
         String name = Notation.faultAt(strike);
-        boolean ambiguous = cause.ways().stream().flatMap(way -> way.faults().stream()).anyMatch(other -> !other.equals(strike) && Notation.faultAt(other).equals(name));
+        boolean ambiguous = cause.ways().stream()
+                .flatMap(way -> way.faults().stream())
+                .anyMatch(other ->
+                        !other.equals(strike) && Notation.faultAt(other).equals(name));
         return ambiguous ? name + " (" + strike.what() + ")" : name;
     }
 
     private String lost(Conclusion.Lost lost) {
         Operation write = lost.change().operation();
         if (write == null) {
-            return "So a leader lacked " + say.entry(lost.change().version()) + ", which had been committed.";
+            return "So a leader lacked " + say.entry(lost.change().version())
+                    + ", which had been committed.";
         }
         Value remaining = lost.remaining();
         String end;
         if (remaining != null) {
-            end = "in the end the store has " + (remaining.equals(Value.NIL) ? "no value of " + write.command().key() : write.command().key() + " = " + Value.brief(remaining)
-                    + (write.command() instanceof Command.Add ? ", which lacks it or an equal addition" : ", without it"));
+            end = "in the end the store has "
+                    + (remaining.equals(Value.NIL)
+                            ? "no value of " + write.command().key()
+                            : write.command().key() + " = " + Value.brief(remaining)
+                                    + (write.command() instanceof Command.Add
+                                            ? ", which lacks it or an equal addition"
+                                            : ", without it"));
         } else if (!lost.left().isEmpty()) {
-            end = "in the end only " + say.names(lost.left()) + " still " + (lost.left().size() == 1 ? "has" : "have") + " it, and the cluster goes on without it";
+            end = "in the end only " + say.names(lost.left()) + " still "
+                    + (lost.left().size() == 1 ? "has" : "have")
+                    + " it, and the cluster goes on without it";
         } else {
-            end = write.command() instanceof Command.Delete ? "in the end no node has it, and what it had deleted is there again" : "in the end no node has it";
+            end = write.command() instanceof Command.Delete
+                    ? "in the end no node has it, and what it had deleted is there again"
+                    : "in the end no node has it";
         }
-        return "So " + write.command().text() + " was lost: " + say.name(write.client()) + " had been told that it had been done, but " + end + ".";
+        return "So " + write.command().text() + " was lost: " + say.name(write.client())
+                + " had been told that it had been done, but " + end + ".";
     }
 
     private String ofOperation(Conclusion conclusion, Operation operation) {
@@ -90,48 +122,70 @@ record ConclusionSentences(Notation say) {
         String key = operation.command().key();
         boolean found = !operation.value().equals(Value.NIL);
         if (conclusion instanceof Conclusion.Stale stale) {
-            return "So " + client + " got " + (operation.isRead() ? "an old answer: " : "an answer without it: ") + say.change(stale.change()) + " had been "
-                    + (stale.acknowledged() ? "acknowledged " : "committed ") + SimTime.length(operation.invokedNanos() - stale.sinceNanos())
+            return "So " + client + " got "
+                    + (operation.isRead() ? "an old answer: " : "an answer without it: ")
+                    + say.change(stale.change()) + " had been "
+                    + (stale.acknowledged() ? "acknowledged " : "committed ")
+                    + SimTime.length(operation.invokedNanos() - stale.sinceNanos())
                     + " before the " + (operation.isRead() ? "read" : "operation") + " began.";
         } else if (conclusion instanceof Conclusion.WentBack back) {
             return "So " + client + wentBack(back, operation, back.before()) + ".";
         } else if (conclusion instanceof Conclusion.Apart) {
             return "So each was answered by a node that did not have the other.";
         } else if (conclusion instanceof Conclusion.Unwritten) {
-            return "So " + client + " was told " + Notation.answer(operation, null) + ", which no client had ever written.";
+            return "So " + client + " was told " + Notation.answer(operation, null)
+                    + ", which no client had ever written.";
         } else if (conclusion instanceof Conclusion.Unexplained unexplained) {
             if (operation.value() instanceof Value.Siblings siblings) {
-                return "So " + client + " got " + siblings.values().size() + " values of " + key + ", where a single copy would have one.";
+                return "So " + client + " got " + siblings.values().size() + " values of " + key
+                        + ", where a single copy would have one.";
             }
-            return "So " + client + " was told " + (!operation.isRead() ? operation.command().text() + " → " + Value.brief(operation.value())
-                            : found ? Notation.answer(operation, unexplained.item()) : "that " + key + " had no value")
+            return "So " + client + " was told "
+                    + (!operation.isRead()
+                            ? operation.command().text() + " → " + Value.brief(operation.value())
+                            : found
+                                    ? Notation.answer(operation, unexplained.item())
+                                    : "that " + key + " had no value")
                     + ", which does not fit the other answers. The trace does not show why.";
         } else if (conclusion instanceof Conclusion.Empty empty) {
-            return "So " + client + " found no " + key + ": " + say.name(empty.deletion().client()) + " had deleted it."
-                    + (empty.count() == 1 ? "" : " " + Digits.grouped(empty.count()) + " reads found nothing until " + SimTime.moment(empty.untilNanos()) + ".");
+            return "So " + client + " found no " + key + ": "
+                    + say.name(empty.deletion().client()) + " had deleted it."
+                    + (empty.count() == 1
+                            ? ""
+                            : " " + Digits.grouped(empty.count()) + " reads found nothing until "
+                                    + SimTime.moment(empty.untilNanos()) + ".");
         } else if (conclusion instanceof Conclusion.SharedLock shared) {
             return sharedLock(shared, client);
         } else if (conclusion instanceof Conclusion.Furthest furthest) {
-            return "The furthest that a read went back: after " + Value.brief(furthest.before().value()) + ", " + client + " read " + Notation.answer(operation, null) + ".";
+            return "The furthest that a read went back: after "
+                    + Value.brief(furthest.before().value()) + ", " + client + " read "
+                    + Notation.answer(operation, null) + ".";
         }
         Conclusion.Stalest stalest = (Conclusion.Stalest) conclusion;
         return "The oldest answer of " + stalest.count() + " stale reads: " + client + " got "
-                + (found ? Notation.answer(operation, null) + ", which had been overwritten " : "no value of " + key + ", which had been written ")
+                + (found
+                        ? Notation.answer(operation, null) + ", which had been overwritten "
+                        : "no value of " + key + ", which had been written ")
                 + SimTime.length(stalest.staleNanos()) + " before.";
     }
 
     private String wentBack(Conclusion.WentBack back, Operation read, Operation before) {
         boolean same = before.client().equals(read.client());
         String who = same ? "it" : say.name(before.client());
-        String earlier = before.value().equals(Value.NIL) ? "no value" : Value.brief(before.value());
+        String earlier =
+                before.value().equals(Value.NIL) ? "no value" : Value.brief(before.value());
         Value item = back.item();
         if (item != null) {
             return " did not find " + item.text() + ", which " + who + " had read before";
         } else if (!back.older()) {
-            return " read " + Notation.answer(read, null) + " after " + who + " had read " + earlier;
+            return " read " + Notation.answer(read, null) + " after " + who + " had read "
+                    + earlier;
         }
-        return (same ? " went back in time: after " : " read the past: after " + who + " had read ") + earlier + " it "
-                + (read.value().equals(Value.NIL) ? "found no value" : "read the older " + Notation.answer(read, null));
+        return (same ? " went back in time: after " : " read the past: after " + who + " had read ")
+                + earlier + " it "
+                + (read.value().equals(Value.NIL)
+                        ? "found no value"
+                        : "read the older " + Notation.answer(read, null));
     }
 
     private String sharedLock(Conclusion.SharedLock shared, String client) {
@@ -139,9 +193,16 @@ record ConclusionSentences(Notation say) {
         FencedWrites.LostUpdate update = shared.update();
         String two = successor == null
                 ? "So an older write came after a newer one"
-                : shared.both() ? "So " + client + " and " + say.name(successor) + " both wrote as holders of one lock" : "So " + client + " wrote while " + say.name(successor) + " held the lock";
-        return two + (update == null ? "." : ", and " + say.own(update.lost()) + " is lost: " + say.name(update.by().client())
-                + " had not seen it when it made " + update.by().command().text() + ".");
+                : shared.both()
+                        ? "So " + client + " and " + say.name(successor)
+                                + " both wrote as holders of one lock"
+                        : "So " + client + " wrote while " + say.name(successor) + " held the lock";
+        return two
+                + (update == null
+                        ? "."
+                        : ", and " + say.own(update.lost()) + " is lost: "
+                                + say.name(update.by().client()) + " had not seen it when it made "
+                                + update.by().command().text() + ".");
     }
 
     private String broken(List<Noted> facts) {
@@ -149,11 +210,15 @@ record ConclusionSentences(Notation say) {
         Fact last = noted.fact();
         boolean several = facts.size() > 1;
         if (last instanceof Fact.Role role) {
-            return Roles.reign(role) + " had two " + (role.role().equals(Roles.PRIMARY) ? "primaries" : "leaders") + ", and each could decide without the other";
+            return Roles.reign(role) + " had two "
+                    + (role.role().equals(Roles.PRIMARY) ? "primaries" : "leaders")
+                    + ", and each could decide without the other";
         } else if (last instanceof Fact.Chosen) {
             return several ? "one instance has two values" : "this decision breaks the promise";
         } else if (last instanceof Fact.Apply) {
-            return several ? "two replicas executed different commands in the same place" : "its state is no longer what the log says";
+            return several
+                    ? "two replicas executed different commands in the same place"
+                    : "its state is no longer what the log says";
         } else if (last instanceof Fact.Lease lease) {
             return "two clients had the " + lease.lock() + " at the same time";
         } else if (last instanceof Fact.Snapshot) {
@@ -163,26 +228,37 @@ record ConclusionSentences(Notation say) {
         } else if (last instanceof Fact.Append && several) {
             return "two logs differ where they must be the same";
         }
-        return last instanceof Fact.Append || last instanceof Fact.Truncate ? "the log of " + say.name(noted.node()) + " did not only grow at its end" : "this breaks the promise";
+        return last instanceof Fact.Append || last instanceof Fact.Truncate
+                ? "the log of " + say.name(noted.node()) + " did not only grow at its end"
+                : "this breaks the promise";
     }
 
     private String outage(Conclusion.Outage outage) {
-        String seen = outage.seen().stream().map(new PathSentences(say)::clause).collect(Collectors.joining("; "));
+        String seen = outage.seen().stream()
+                .map(new PathSentences(say)::clause)
+                .collect(Collectors.joining("; "));
         String end = outage.lasted() ? " This lasted to the end of the run." : "";
         if (outage.healedNanos() != SimTime.NEVER) {
             long afterNanos = outage.atNanos() - outage.healedNanos();
             end = outage.lasted()
-                    ? " The fault had ended " + SimTime.length(afterNanos) + " before the end of the run, and that was not enough."
-                    : afterNanos < SimTime.MILLI ? " It ended with the fault." : " It was over " + SimTime.length(afterNanos) + " after the fault.";
+                    ? " The fault had ended " + SimTime.length(afterNanos)
+                            + " before the end of the run, and that was not enough."
+                    : afterNanos < SimTime.MILLI
+                            ? " It ended with the fault."
+                            : " It was over " + SimTime.length(afterNanos) + " after the fault.";
         }
-        return "So " + say.name(outage.client()) + " got no answer " + (outage.shard().isEmpty() ? "" : "from " + outage.shard() + " ") + "for "
-                + SimTime.length(outage.atNanos() - outage.fromNanos()) + (seen.isEmpty() ? ". The trace does not show why." : ": " + seen + ".") + end;
+        return "So " + say.name(outage.client()) + " got no answer "
+                + (outage.shard().isEmpty() ? "" : "from " + outage.shard() + " ") + "for "
+                + SimTime.length(outage.atNanos() - outage.fromNanos())
+                + (seen.isEmpty() ? ". The trace does not show why." : ": " + seen + ".") + end;
     }
 
     private String stepDown(Conclusion.Elections.StepDown down) {
         NodeId by = down.by();
-        return " " + Notation.capitalised(Notation.times(down.count())) + (by == null
-                ? " a leader gave up without having heard of a later " + say.era() + "."
-                : " a leader gave up for a later " + say.era() + " that " + say.name(by) + " had begun, and " + (down.elected() ? "won." : "did not win."));
+        return " " + Notation.capitalised(Notation.times(down.count()))
+                + (by == null
+                        ? " a leader gave up without having heard of a later " + say.era() + "."
+                        : " a leader gave up for a later " + say.era() + " that " + say.name(by)
+                                + " had begun, and " + (down.elected() ? "won." : "did not win."));
     }
 }

@@ -1,24 +1,25 @@
 package dev.anachron.explain;
 
-import java.util.Objects;
-import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.order.WriteOrder;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.TraceEvent.Insight;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.ReplicaState;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.anachron.check.order.WriteOrder;
+import org.jspecify.annotations.Nullable;
+
 /** Follows one change through the {@link ClusterTimeline}: which nodes got it, and how each of them lost it. */
 final class Copies implements ClusterTimeline.Observer {
     private final Change change;
@@ -69,7 +70,9 @@ final class Copies implements ClusterTimeline.Observer {
         this.change = change;
         this.endNanos = part.trace().events().endNanos();
         WriteOrder order = WriteOrder.of(part);
-        this.presence = order.leaderless() ? new VersionPresence(change, part) : new EntryPresence(change, part.trace());
+        this.presence = order.leaderless()
+                ? new VersionPresence(change, part)
+                : new EntryPresence(change, part.trace());
         this.onDisks = part.trace().aftermath().onDisks();
         this.states = part.timeline().replay(untilNanos, this);
     }
@@ -89,8 +92,12 @@ final class Copies implements ClusterTimeline.Observer {
         } else if (!starts && holders.remove(node)) {
             losses.put(noted, presence.loss(change, noted));
         }
-        if (usurper == null && !presence.has(state) && change.version().epoch() > 0
-                && noted.fact() instanceof Fact.Role role && role.leads() && role.epoch() > change.version().epoch()) {
+        if (usurper == null
+                && !presence.has(state)
+                && change.version().epoch() > 0
+                && noted.fact() instanceof Fact.Role role
+                && role.leads()
+                && role.epoch() > change.version().epoch()) {
             usurper = new Copy.ElectedWithout(noted.atNanos(), change, node, state.lastEntry());
             election = noted;
         }
@@ -102,7 +109,14 @@ final class Copies implements ClusterTimeline.Observer {
             presence.restart(restart.node());
         }
         if (!presence.has(state) && holders.remove(restart.node())) {
-            losses.put(restart, new Copy.Gone(Math.min(restart.atNanos(), endNanos), change, List.of(restart.node()), restart, onDisks.contains(restart)));
+            losses.put(
+                    restart,
+                    new Copy.Gone(
+                            Math.min(restart.atNanos(), endNanos),
+                            change,
+                            List.of(restart.node()),
+                            restart,
+                            onDisks.contains(restart)));
         }
     }
 
@@ -112,7 +126,10 @@ final class Copies implements ClusterTimeline.Observer {
 
     /** The holders that have the change itself, not only a write that overwrote it. */
     List<NodeId> keepers() {
-        return holders.stream().filter(node -> !(presence instanceof VersionPresence versions) || versions.includes(Objects.requireNonNull(states.get(node)))).toList();
+        return holders.stream()
+                .filter(node -> !(presence instanceof VersionPresence versions)
+                        || versions.includes(Objects.requireNonNull(states.get(node))))
+                .toList();
     }
 
     Presence presence() {

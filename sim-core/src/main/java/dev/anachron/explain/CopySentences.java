@@ -1,74 +1,112 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.Action;
-import java.util.stream.Collectors;
 import dev.anachron.base.Command;
-import dev.anachron.spi.Fact;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** The sentences about the copies of a change. */
 record CopySentences(Notation say) {
     String of(Copy copy) {
         if (copy instanceof Copy.Made made) {
             return made(made.change(), made.noted());
         } else if (copy instanceof Copy.Holders holders) {
-            return (holders.with().isEmpty() ? "No node" : say.names(holders.with())) + " had " + say.change(holders.change()) + " then"
-                    + (holders.without().isEmpty() ? "." : ", " + say.names(holders.without()) + " did not.");
+            return (holders.with().isEmpty() ? "No node" : say.names(holders.with())) + " had "
+                    + say.change(holders.change()) + " then"
+                    + (holders.without().isEmpty()
+                            ? "."
+                            : ", " + say.names(holders.without()) + " did not.");
         } else if (copy instanceof Copy.Outnumbered none) {
-            return "No node had kept " + say.change(none.change()) + ": " + say.names(none.nodes()) + " had a version with a greater number.";
+            return "No node had kept " + say.change(none.change()) + ": " + say.names(none.nodes())
+                    + " had a version with a greater number.";
         } else if (copy instanceof Copy.Lacked lacked) {
             return say.name(lacked.node()) + " did not have " + say.own(lacked.change()) + " then.";
         } else if (copy instanceof Copy.Behind behind) {
-            return say.name(behind.node()) + " had " + (behind.logged() ? say.entry(behind.change().version()) + " in its log, but had " : "")
-                    + (behind.applied().equals(Version.NONE) ? "not executed any entry yet." : "executed the log only up to " + say.entry(behind.applied()) + ".");
+            return say.name(behind.node()) + " had "
+                    + (behind.logged()
+                            ? say.entry(behind.change().version()) + " in its log, but had "
+                            : "")
+                    + (behind.applied().equals(Version.NONE)
+                            ? "not executed any entry yet."
+                            : "executed the log only up to " + say.entry(behind.applied()) + ".");
         } else if (copy instanceof Copy.Heard heard) {
             return heard(heard);
         } else if (copy instanceof Copy.ElectedWithout without) {
             return "The log of " + say.name(without.node())
-                    + (without.last().equals(Version.NONE) ? " was empty." : " ended at " + without.last() + ", without " + say.entry(without.change().version()) + ".");
+                    + (without.last().equals(Version.NONE)
+                            ? " was empty."
+                            : " ended at " + without.last() + ", without "
+                                    + say.entry(without.change().version()) + ".");
         } else if (copy instanceof Copy.Gone gone) {
             return gone(gone);
         } else if (copy instanceof Copy.Replaced replaced) {
             boolean itself = replaced.held().version().equals(replaced.change().version());
-            return say.names(replaced.nodes()) + " replaced " + say.name(replaced.held().client()) + "'s " + (itself ? "" : "later ")
-                    + replaced.held().command().text() + (itself ? "" : ", which included it,") + " by " + say.name(replaced.by().client()) + "'s "
-                    + replaced.by().command().text() + (itself ? ", which had been made without it." : ", which did not.");
+            return say.names(replaced.nodes()) + " replaced "
+                    + say.name(replaced.held().client()) + "'s " + (itself ? "" : "later ")
+                    + replaced.held().command().text() + (itself ? "" : ", which included it,")
+                    + " by " + say.name(replaced.by().client()) + "'s "
+                    + replaced.by().command().text()
+                    + (itself ? ", which had been made without it." : ", which did not.");
         } else if (copy instanceof Copy.InPlace other) {
-            return say.name(other.noted().node()) + " committed another entry in that place: " + Notation.content((Fact.Apply) other.noted().fact()) + ".";
+            return say.name(other.noted().node()) + " committed another entry in that place: "
+                    + Notation.content((Fact.Apply) other.noted().fact()) + ".";
         } else if (copy instanceof Copy.Older older) {
             NodeId from = older.from();
-            String write = older.older().client() + "'s " + older.older().command().text();
-            return say.name(older.node()) + (from == null
-                    ? " still had " + write + " on its disk."
-                    : " got " + write + " from " + say.name(from) + (older.hint() ? ", which had kept it as a hint for another node." : "."));
+            String write =
+                    older.older().client() + "'s " + older.older().command().text();
+            return say.name(older.node())
+                    + (from == null
+                            ? " still had " + write + " on its disk."
+                            : " got " + write + " from " + say.name(from)
+                                    + (older.hint()
+                                            ? ", which had kept it as a hint for another node."
+                                            : "."));
         } else if (copy instanceof Copy.Repeated repeated) {
-            List<Fact.Apply> all = repeated.applied().stream().map(noted -> (Fact.Apply) noted.fact()).toList();
-            return say.name(repeated.applied().get(0).node()) + " had executed " + all.get(0).content().text() + " " + Notation.times(all.size())
-                    + ", as entries " + all.stream().map(apply -> apply.entry().toString()).collect(Collectors.joining(", ")) + ".";
+            List<Fact.Apply> all = repeated.applied().stream()
+                    .map(noted -> (Fact.Apply) noted.fact())
+                    .toList();
+            return say.name(repeated.applied().get(0).node()) + " had executed "
+                    + all.get(0).content().text() + " " + Notation.times(all.size())
+                    + ", as entries "
+                    + all.stream()
+                            .map(apply -> apply.entry().toString())
+                            .collect(Collectors.joining(", "))
+                    + ".";
         }
         Copy.TransactionGone gone = (Copy.TransactionGone) copy;
         return "The disk of " + say.name(gone.node()) + " did not have T" + gone.number() + "'s "
-                + (gone.write().kind() == Action.Kind.APPEND ? "append " : "write ") + gone.write().key() + "=" + gone.write().value().text() + ".";
+                + (gone.write().kind() == Action.Kind.APPEND ? "append " : "write ")
+                + gone.write().key() + "=" + gone.write().value().text() + ".";
     }
 
     private String made(Change change, Noted noted) {
         String node = say.name(noted.node());
         if (noted.fact() instanceof Fact.Written written) {
-            return node + " took " + written.command().text() + " from " + say.name(written.client()) + ".";
+            return node + " took " + written.command().text() + " from "
+                    + say.name(written.client()) + ".";
         } else if (noted.fact() instanceof Fact.Apply apply) {
-            return node + " committed " + Notation.content(apply) + " as " + say.entry(apply.entry()) + ".";
+            return node + " committed " + Notation.content(apply) + " as "
+                    + say.entry(apply.entry()) + ".";
         }
         Command command = change.command();
-        return node + " put " + (command == null ? ((Fact.Append) noted.fact()).content() : command).text() + " into its log as " + say.entry(change.version()) + ".";
+        return node + " put "
+                + (command == null ? ((Fact.Append) noted.fact()).content() : command).text()
+                + " into its log as " + say.entry(change.version()) + ".";
     }
 
     private String heard(Copy.Heard heard) {
         int replicas = heard.replicas().size();
         String lacked = heard.replicas().equals(List.of(heard.node()))
                 ? " looked only at its own copy, which did not have "
-                : " had the answers of " + say.names(heard.replicas()) + (replicas == 1 ? ", which did not have " : replicas == 2 ? ": neither had " : ": none of them had ");
+                : " had the answers of " + say.names(heard.replicas())
+                        + (replicas == 1
+                                ? ", which did not have "
+                                : replicas == 2 ? ": neither had " : ": none of them had ");
         return say.name(heard.node()) + lacked + say.change(heard.change()) + ".";
     }
 
@@ -76,10 +114,16 @@ record CopySentences(Notation say) {
         String nodes = say.names(gone.nodes());
         boolean one = gone.nodes().size() == 1;
         if (!(gone.event() instanceof Noted noted)) {
-            String lacked = (one ? "its disk" : "their disks") + " did not have " + say.change(gone.change()) + ".";
-            return gone.down() ? "In the end " + nodes + Notation.were(gone.nodes().size()) + " down, and " + lacked : "When " + nodes + " started again, " + lacked;
+            String lacked = (one ? "its disk" : "their disks") + " did not have "
+                    + say.change(gone.change()) + ".";
+            return gone.down()
+                    ? "In the end " + nodes + Notation.were(gone.nodes().size()) + " down, and "
+                            + lacked
+                    : "When " + nodes + " started again, " + lacked;
         } else if (noted.fact() instanceof Fact.Stored) {
-            return nodes + (gone.change().command() instanceof Command.Delete ? " forgot " : " dropped ") + say.change(gone.change()) + ".";
+            return nodes
+                    + (gone.change().command() instanceof Command.Delete ? " forgot " : " dropped ")
+                    + say.change(gone.change()) + ".";
         }
         String entry = say.entry(gone.change().version());
         if (noted.fact() instanceof Fact.Truncate) {
@@ -87,6 +131,9 @@ record CopySentences(Notation say) {
         } else if (noted.fact() instanceof Fact.Snapshot) {
             return nodes + " took over a snapshot without " + entry + ".";
         }
-        return nodes + " replaced " + entry + " by another one" + (noted.fact() instanceof Fact.Append append ? ": " + append.content().text() : "") + ".";
+        return nodes + " replaced " + entry + " by another one"
+                + (noted.fact() instanceof Fact.Append append
+                        ? ": " + append.content().text()
+                        : "") + ".";
     }
 }

@@ -1,17 +1,18 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.Described;
-import dev.anachron.spi.Fact;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
-import dev.anachron.trace.ReplicaState;
-import java.util.Set;
-import dev.anachron.trace.Trace;
-import java.util.TreeSet;
 import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
 /** A node has an entry if its log has it, or if its state has executed it, also through a snapshot. */
 final class EntryPresence implements Copies.Presence {
     private final Change change;
@@ -41,14 +42,20 @@ final class EntryPresence implements Copies.Presence {
                 .takeWhile(noted -> told == null || noted.atNanos() <= told.returnedNanos())
                 .filter(noted -> content(noted.fact()) != null)
                 .toList();
-        this.content = before.isEmpty() ? null : content(before.get(told == null ? 0 : before.size() - 1).fact());
+        this.content = before.isEmpty()
+                ? null
+                : content(before.get(told == null ? 0 : before.size() - 1).fact());
     }
 
     private @Nullable Described content(Fact fact) {
         if (fact instanceof Fact.Apply apply && apply.entry().equals(entry)) {
-            return change.command() == null || change.command().equals(apply.command()) ? apply.content() : null;
+            return change.command() == null || change.command().equals(apply.command())
+                    ? apply.content()
+                    : null;
         }
-        return fact instanceof Fact.Append append && append.entry().equals(entry) ? append.content() : null;
+        return fact instanceof Fact.Append append && append.entry().equals(entry)
+                ? append.content()
+                : null;
     }
 
     private boolean is(Version version, Described other) {
@@ -58,21 +65,28 @@ final class EntryPresence implements Copies.Presence {
     @Override
     public void take(Noted noted, ReplicaState state, boolean had) {
         NodeId node = noted.node();
-        if (noted.fact() instanceof Fact.Append append && appended == null && is(append.entry(), append.content())) {
+        if (noted.fact() instanceof Fact.Append append
+                && appended == null
+                && is(append.entry(), append.content())) {
             appended = noted;
-        } else if (noted.fact() instanceof Fact.Apply apply && apply.entry().position() == entry.position()) {
-            if (is(apply.entry(), apply.content()) || (apply.command() != null && apply.command().equals(change.command()))) {
+        } else if (noted.fact() instanceof Fact.Apply apply
+                && apply.entry().position() == entry.position()) {
+            if (is(apply.entry(), apply.content())
+                    || (apply.command() != null && apply.command().equals(change.command()))) {
                 executed.add(node);
                 applied = applied == null ? noted : applied;
             } else if (inPlace == null && made() != null) {
                 inPlace = noted;
             }
-        } else if (noted.fact() instanceof Fact.Truncate truncate && truncate.fromIndex() <= entry.position()) {
+        } else if (noted.fact() instanceof Fact.Truncate truncate
+                && truncate.fromIndex() <= entry.position()) {
             executed.remove(node);
         } else if (noted.fact() instanceof Fact.Snapshot snapshot) {
             take(snapshot, node, had);
-        } else if (noted.fact() instanceof Fact.Recover recover && state.lastEntry().equals(Version.NONE)
-                && recover.lastIndex() >= entry.position() && executedBeforeRestart.contains(node)) {
+        } else if (noted.fact() instanceof Fact.Recover recover
+                && state.lastEntry().equals(Version.NONE)
+                && recover.lastIndex() >= entry.position()
+                && executedBeforeRestart.contains(node)) {
             executed.add(node); // a node without a log has saved its state
         }
     }
@@ -80,7 +94,8 @@ final class EntryPresence implements Copies.Presence {
     private void take(Fact.Snapshot snapshot, NodeId node, boolean had) {
         if (!snapshot.installed() && had && snapshot.last().position() >= entry.position()) {
             snapshots.add(snapshot.last());
-        } else if (snapshot.installed() && (snapshots.contains(snapshot.last()) || snapshot.last().equals(entry))) {
+        } else if (snapshot.installed()
+                && (snapshots.contains(snapshot.last()) || snapshot.last().equals(entry))) {
             executed.add(node);
         } else if (snapshot.installed()) {
             executed.remove(node);
@@ -94,7 +109,9 @@ final class EntryPresence implements Copies.Presence {
 
     @Override
     public boolean has(ReplicaState state) {
-        return state.entry(entry.position()) == null ? executed.contains(state.node()) : isLogged(state) || (appended == null && executed.contains(state.node()));
+        return state.entry(entry.position()) == null
+                ? executed.contains(state.node())
+                : isLogged(state) || (appended == null && executed.contains(state.node()));
     }
 
     @Override

@@ -1,18 +1,19 @@
 package dev.anachron.explain;
 
-import java.util.ArrayList;
-import dev.anachron.trace.CausalGraph;
-import dev.anachron.trace.TraceEvent.Completed;
-import dev.anachron.spi.Fact;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
 import dev.anachron.history.Operation;
-import dev.anachron.trace.TraceEvent.Sent;
-import java.util.stream.Stream;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Completed;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * How an operation that succeeded went to its node and back.
  *
@@ -20,7 +21,11 @@ import dev.anachron.trace.TraceEvent;
  * @param served the node's own account of a read
  * @param completed the event with which the client had its answer
  */
-record Exchange(@Nullable Sent asked, @Nullable Noted served, long answeredNanos, @Nullable Completed completed) {
+record Exchange(
+        @Nullable Sent asked,
+        @Nullable Noted served,
+        long answeredNanos,
+        @Nullable Completed completed) {
     static Exchange of(Operation operation, Trace trace) {
         NodeId client = operation.client();
         NodeId server = operation.servedBy();
@@ -33,25 +38,38 @@ record Exchange(@Nullable Sent asked, @Nullable Noted served, long answeredNanos
             } else if (event.atNanos() < operation.invokedNanos()) {
                 continue;
             }
-            if (event instanceof Sent sent && sent.from().equals(client) && sent.to().equals(server)) {
+            if (event instanceof Sent sent
+                    && sent.from().equals(client)
+                    && sent.to().equals(server)) {
                 requests.add(sent);
-            } else if (event instanceof Noted noted && noted.node().equals(server) && noted.fact() instanceof Fact.Served answer && answer.client().equals(client)) {
+            } else if (event instanceof Noted noted
+                    && noted.node().equals(server)
+                    && noted.fact() instanceof Fact.Served answer
+                    && answer.client().equals(client)) {
                 served = noted;
             } else if (event instanceof Completed end && end.operation() == operation.id()) {
                 completed = end;
             }
         }
-        long answeredNanos = served != null ? served.atNanos() : answeredNanos(operation, completed, trace);
-        Sent asked = requests.stream().filter(sent -> sent.atNanos() <= answeredNanos).reduce((one, later) -> later).orElse(null);
+        long answeredNanos =
+                served != null ? served.atNanos() : answeredNanos(operation, completed, trace);
+        Sent asked = requests.stream()
+                .filter(sent -> sent.atNanos() <= answeredNanos)
+                .reduce((one, later) -> later)
+                .orElse(null);
         return new Exchange(asked, served, answeredNanos, completed);
     }
 
     /** When the node sent the message with which the operation ended. */
-    private static long answeredNanos(Operation operation, @Nullable Completed completed, Trace trace) {
-        return CausalGraph.causes(trace.events(), Stream.ofNullable(completed).toList()).values().stream()
+    private static long answeredNanos(
+            Operation operation, @Nullable Completed completed, Trace trace) {
+        return CausalGraph.causes(trace.events(), Stream.ofNullable(completed).toList())
+                .values()
+                .stream()
                 .flatMap(List::stream)
                 .flatMap(link -> Stream.ofNullable(link.sent()))
-                .filter(sent -> sent.from().equals(operation.servedBy()) && sent.atNanos() >= operation.invokedNanos())
+                .filter(sent -> sent.from().equals(operation.servedBy())
+                        && sent.atNanos() >= operation.invokedNanos())
                 .mapToLong(Sent::atNanos)
                 .findFirst()
                 .orElse(operation.returnedNanos());

@@ -1,37 +1,39 @@
 package dev.anachron.explain;
 
-import java.util.ArrayList;
+import dev.anachron.base.Shards;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
 import dev.anachron.check.Checkers;
-import dev.anachron.check.staleness.CommitTimes;
-import java.util.Comparator;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.invariant.Durability;
-import dev.anachron.check.measure.EmptyReads;
+import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.coordination.Wakings;
+import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.lock.FencedWrites;
-import dev.anachron.history.History;
+import dev.anachron.check.measure.EmptyReads;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.staleness.CommitTimes;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.IsolationChecker;
-import java.util.List;
-import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.check.staleness.ReadStaleness;
-import dev.anachron.spi.Request;
-import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.base.Shards;
-import dev.anachron.trace.Span;
-import dev.anachron.check.staleness.Staleness;
-import dev.anachron.check.Verdict.Status;
 import java.util.stream.Stream;
-import dev.anachron.base.Value;
-import dev.anachron.check.Verdict;
-import dev.anachron.base.Version;
-import dev.anachron.check.measure.Waits;
-import dev.anachron.check.coordination.Wakings;
-import dev.anachron.check.order.WriteOrder;
+
 /**
  * Finds the story of a broken promise. The evidence of its verdict is the subject. What happened is followed back along its
  * causes; what did not happen is followed forward, a request by {@link RequestPaths} and a change by {@link ChangePaths}.
@@ -51,23 +53,31 @@ public final class Explanation {
         if (verdict.status() != Status.INVALID) {
             return List.of();
         }
-        List<Claim> claims = new ArrayList<>(Waits.isAbout(subject) ? ofWaits(subject, run, causes) : List.of());
+        List<Claim> claims =
+                new ArrayList<>(Waits.isAbout(subject) ? ofWaits(subject, run, causes) : List.of());
         if (claims.isEmpty()) {
             claims.addAll(ofEvidence(subject, verdict, run, causes));
         }
         if (!claims.isEmpty()) {
-            cause(claims.stream().mapToLong(Claim::atNanos).max().orElseThrow(), run, causes).ifPresent(claims::add);
+            cause(claims.stream().mapToLong(Claim::atNanos).max().orElseThrow(), run, causes)
+                    .ifPresent(claims::add);
             boolean isTold = claims.stream().anyMatch(claim -> claim instanceof Conclusion.Outage);
-            largest(verdict, run).filter(remark -> !isTold && !isAboutToldFault(remark, claims)).ifPresent(claims::add);
+            largest(verdict, run)
+                    .filter(remark -> !isTold && !isAboutToldFault(remark, claims))
+                    .ifPresent(claims::add);
         }
         return List.copyOf(claims);
     }
 
     /** Why an operation got no answer, or a late one: the steps of its outage, without faults and conclusion. */
     public static List<Path> ofWait(Operation operation, Dossier run) {
-        long untilNanos = Math.min(operation.returnedNanos(), run.trace().events().endNanos());
-        Dossier part = run.part(Verdict.invalid("", List.of(new Evidence(operation.id(), operation.invokedNanos(), ""))));
-        List<Claim> story = OutageStory.of(new Waits.Wait(operation.client(), operation.invokedNanos(), untilNanos), new StoryBuilder(part, Causes.UNKNOWN));
+        long untilNanos =
+                Math.min(operation.returnedNanos(), run.trace().events().endNanos());
+        Dossier part = run.part(Verdict.invalid(
+                "", List.of(new Evidence(operation.id(), operation.invokedNanos(), ""))));
+        List<Claim> story = OutageStory.of(
+                new Waits.Wait(operation.client(), operation.invokedNanos(), untilNanos),
+                new StoryBuilder(part, Causes.UNKNOWN));
         return ((Conclusion.Outage) story.get(story.size() - 1)).seen();
     }
 
@@ -75,21 +85,35 @@ public final class Explanation {
     public static List<Path> restraints(Dossier run, long fromNanos, long toNanos) {
         Reasons reasons = new Reasons();
         Reasons.between(run.trace(), fromNanos, toNanos).forEach(reason -> reasons.add(reason, ""));
-        return Stream.<Path>concat(reasons.refusals().stream().limit(1), reasons.waits().stream().limit(1)).toList();
+        return Stream.<Path>concat(
+                        reasons.refusals().stream().limit(1),
+                        reasons.waits().stream().limit(1))
+                .toList();
     }
 
     /** The first steps of the clients of a coordination service, whether or not a promise broke. */
     public static List<Claim> ofSessions(Dossier run) {
         List<Claim> steps = SessionSteps.of(run);
         if (!steps.isEmpty()) {
-            run.trace().of(ProcessChanged.class).forEach(change -> steps.add(new Step.Processes(change.atNanos(), change.change(), List.of(change.node()), change.fault())));
+            run.trace()
+                    .of(ProcessChanged.class)
+                    .forEach(change -> steps.add(new Step.Processes(
+                            change.atNanos(),
+                            change.change(),
+                            List.of(change.node()),
+                            change.fault())));
         }
-        return steps.stream().sorted(Comparator.comparingLong(Claim::atNanos)).limit(SessionSteps.AT_MOST).toList();
+        return steps.stream()
+                .sorted(Comparator.comparingLong(Claim::atNanos))
+                .limit(SessionSteps.AT_MOST)
+                .toList();
     }
 
     /** Whether the story of a promise consists of such steps. */
     public static boolean isAboutSessions(String subject, Dossier run) {
-        return (subject.equals("mutual-exclusion") || Checkers.COORDINATION.stream().anyMatch(checker -> checker.name().equals(subject)))
+        return (subject.equals("mutual-exclusion")
+                        || Checkers.COORDINATION.stream()
+                                .anyMatch(checker -> checker.name().equals(subject)))
                 && Wakings.possible(run);
     }
 
@@ -98,14 +122,25 @@ public final class Explanation {
         Dossier part = Waits.worstPart(subject, run);
         return part.trace().events().isEmpty()
                 ? List.of()
-                : Waits.longest(subject, part).stream().flatMap(wait -> OutageStory.of(wait, new StoryBuilder(part, causes)).stream()).distinct().toList();
+                : Waits.longest(subject, part).stream()
+                        .flatMap(wait ->
+                                OutageStory.of(wait, new StoryBuilder(part, causes)).stream())
+                        .distinct()
+                        .toList();
     }
 
-    private static List<Claim> ofEvidence(String subject, Verdict verdict, Dossier run, Causes causes) {
+    private static List<Claim> ofEvidence(
+            String subject, Verdict verdict, Dossier run, Causes causes) {
         List<Operation> blamed = blamed(verdict, run.history());
-        List<Noted> facts = verdict.evidence().stream().flatMap(piece -> Stream.ofNullable(piece.noted())).toList();
+        List<Noted> facts = verdict.evidence().stream()
+                .flatMap(piece -> Stream.ofNullable(piece.noted()))
+                .toList();
         if (IsolationChecker.judges(run.history())) {
-            return blamed.isEmpty() ? List.of() : TransactionStory.of(subject.equals(DURABILITY) ? blamed.subList(0, 1) : blamed, new StoryBuilder(run, causes));
+            return blamed.isEmpty()
+                    ? List.of()
+                    : TransactionStory.of(
+                            subject.equals(DURABILITY) ? blamed.subList(0, 1) : blamed,
+                            new StoryBuilder(run, causes));
         }
         StoryBuilder story = new StoryBuilder(run.part(verdict), causes);
         if (isAboutSessions(subject, run)) {
@@ -113,7 +148,11 @@ public final class Explanation {
         } else if (subject.equals(EmptyReads.NAME) && !blamed.isEmpty()) {
             return EmptyReadStory.of(new EmptyReads().errors(story.part), story);
         }
-        List<Claim> ofLock = blamed.stream().filter(FencedWrites::is).reduce((one, later) -> later).map(write -> LockStory.of(write, story)).orElse(List.of());
+        List<Claim> ofLock = blamed.stream()
+                .filter(FencedWrites::is)
+                .reduce((one, later) -> later)
+                .map(write -> LockStory.of(write, story))
+                .orElse(List.of());
         if (!ofLock.isEmpty()) {
             return ofLock;
         }
@@ -125,20 +164,35 @@ public final class Explanation {
         if (blamed.stream().anyMatch(one -> one.ok() && one.isRead() && one.servedBy() == null)) {
             return List.of(); // without its node, nothing is known about a read
         }
-        List<Operation> changes = blamed.stream().filter(one -> one.ok() && !one.isRead() && one.servedBy() != null).toList();
+        List<Operation> changes = blamed.stream()
+                .filter(one -> one.ok() && !one.isRead() && one.servedBy() != null)
+                .toList();
         Optional<Change> lost = Stream.concat(
-                        changes.stream().filter(Durability.lost(story.part)::contains).map(Change::of),
-                        verdict.evidence().stream().map(Evidence::entry).filter(entry -> !entry.equals(Version.NONE)).map(entry -> new Change(entry, null, null)))
+                        changes.stream()
+                                .filter(Durability.lost(story.part)::contains)
+                                .map(Change::of),
+                        verdict.evidence().stream()
+                                .map(Evidence::entry)
+                                .filter(entry -> !entry.equals(Version.NONE))
+                                .map(entry -> new Change(entry, null, null)))
                 .findFirst();
-        boolean answerIsWrong = changes.size() > 1 && !subject.equals(DURABILITY) && changes.stream().anyMatch(one -> one.command().answers());
- if (lost.isPresent() && !answerIsWrong) {
- return LossStory.of(lost.get(), story);
+        boolean answerIsWrong = changes.size() > 1
+                && !subject.equals(DURABILITY)
+                && changes.stream().anyMatch(one -> one.command().answers());
+        if (lost.isPresent() && !answerIsWrong) {
+            return LossStory.of(lost.get(), story);
         }
-        return !changes.isEmpty() ? ChangesStory.of(changes, story) : facts.isEmpty() ? List.of() : FactStory.of(facts, story);
+        return !changes.isEmpty()
+                ? ChangesStory.of(changes, story)
+                : facts.isEmpty() ? List.of() : FactStory.of(facts, story);
     }
 
     private static List<Operation> blamed(Verdict verdict, History history) {
-        return verdict.evidence().stream().filter(piece -> piece.operation() >= 0).flatMap(piece -> history.find(piece.operation()).stream()).distinct().toList();
+        return verdict.evidence().stream()
+                .filter(piece -> piece.operation() >= 0)
+                .flatMap(piece -> history.find(piece.operation()).stream())
+                .distinct()
+                .toList();
     }
 
     /**
@@ -146,48 +200,84 @@ public final class Explanation {
      * missed nothing is right if its client's next change is blamed, too: the store put that change in the wrong place.
      */
     private static Optional<Operation> wrongRead(List<Operation> blamed, Dossier part) {
-        Predicate<Operation> missed = read -> (!read.version().equals(Version.NONE) || read.value().equals(Value.NIL))
-                && blamed.stream().anyMatch(one -> one.ok() && one.precedes(read) && one.command().key().equals(read.command().key()) && read.version().precedes(one.version()));
+        Predicate<Operation> missed = read -> (!read.version().equals(Version.NONE)
+                        || read.value().equals(Value.NIL))
+                && blamed.stream()
+                        .anyMatch(one -> one.ok()
+                                && one.precedes(read)
+                                && one.command().key().equals(read.command().key())
+                                && read.version().precedes(one.version()));
         return blamed.stream()
                 .filter(one -> one.ok() && one.isRead() && one.servedBy() != null)
-                .max(Comparator.comparing(missed::test).thenComparingLong(Operation::invokedNanos).thenComparingInt(Operation::id))
+                .max(Comparator.comparing(missed::test)
+                        .thenComparingLong(Operation::invokedNanos)
+                        .thenComparingInt(Operation::id))
                 .filter(read -> !WriteOrder.of(part).leaderless()
                         || !CommitTimes.of(part).missed(read).isEmpty()
-                        || blamed.stream().noneMatch(one -> one.ok() && !one.isRead() && one.client().equals(read.client()) && read.precedes(one)));
+                        || blamed.stream()
+                                .noneMatch(one -> one.ok()
+                                        && !one.isRead()
+                                        && one.client().equals(read.client())
+                                        && read.precedes(one)));
     }
 
     /** A client that keeps one marker for all shards demands a place in the log of another shard. */
     private static Optional<Claim> foreignMarker(Operation read, Dossier run) {
         Shards shards = run.trace().shards();
-        Version demanded = !shards.divided() ? Version.NONE : run.trace().of(Sent.class)
-                .filter(sent -> sent.atNanos() >= read.invokedNanos() && sent.from().equals(read.client()))
-                .findFirst()
-                .map(sent -> sent.message() instanceof Request request ? request.atLeast() : Version.NONE)
-                .orElse(Version.NONE);
+        Version demanded = !shards.divided()
+                ? Version.NONE
+                : run.trace()
+                        .of(Sent.class)
+                        .filter(sent -> sent.atNanos() >= read.invokedNanos()
+                                && sent.from().equals(read.client()))
+                        .findFirst()
+                        .map(sent -> sent.message() instanceof Request request
+                                ? request.atLeast()
+                                : Version.NONE)
+                        .orElse(Version.NONE);
         List<Operation> sources = run.history().operations().stream()
                 .filter(one -> one.ok() && one.client().equals(read.client()) && one.precedes(read))
-                .filter(one -> !demanded.equals(Version.NONE) && demanded.equals(one.isRead() ? one.position() : one.version()))
+                .filter(one -> !demanded.equals(Version.NONE)
+                        && demanded.equals(one.isRead() ? one.position() : one.version()))
                 .toList();
-        return sources.stream().anyMatch(one -> shards.of(one.command().key()).equals(shards.of(read.command().key())))
+        return sources.stream()
+                        .anyMatch(one -> shards.of(one.command().key())
+                                .equals(shards.of(read.command().key())))
                 ? Optional.empty()
-                : sources.stream().reduce((one, later) -> later).map(source -> new Step.ForeignMarker(read.invokedNanos(), read, demanded, source, shards));
+                : sources.stream()
+                        .reduce((one, later) -> later)
+                        .map(source -> new Step.ForeignMarker(
+                                read.invokedNanos(), read, demanded, source, shards));
     }
 
     /** Empty for a run that nothing disturbed. */
     private static Optional<Claim> cause(long atNanos, Dossier run, Causes causes) {
-        List<FaultChanged> strikes = run.timeline().faults().stream().map(Span::began).toList();
+        List<FaultChanged> strikes =
+                run.timeline().faults().stream().map(Span::began).toList();
         List<Conclusion.Cause.Way> ways = causes.ways().stream()
                 .map(way -> new Conclusion.Cause.Way(
-                        way.faults().stream().flatMap(fault -> strikes.stream().filter(strike -> causes.planned().applyAsInt(strike) == fault).limit(1)).toList(),
+                        way.faults().stream()
+                                .flatMap(fault -> strikes.stream()
+                                        .filter(strike ->
+                                                causes.planned().applyAsInt(strike) == fault)
+                                        .limit(1))
+                                .toList(),
                         way.clocks()))
                 .toList();
-        boolean disturbed = strikes.stream().anyMatch(strike -> strike.atNanos() <= atNanos && causes.effective().test(strike))
-                || ways.stream().anyMatch(way -> !way.faults().isEmpty() || !way.clocks().isEmpty());
-        return disturbed ? Optional.of(new Conclusion.Cause(atNanos, ways, causes.complete())) : Optional.empty();
+        boolean disturbed = strikes.stream()
+                        .anyMatch(strike -> strike.atNanos() <= atNanos
+                                && causes.effective().test(strike))
+                || ways.stream()
+                        .anyMatch(
+                                way -> !way.faults().isEmpty() || !way.clocks().isEmpty());
+        return disturbed
+                ? Optional.of(new Conclusion.Cause(atNanos, ways, causes.complete()))
+                : Optional.empty();
     }
 
     private static boolean isAboutToldFault(Claim remark, List<Claim> story) {
-        return remark instanceof Conclusion.LostDuring most && story.contains(new Step.Fault(most.atNanos(), most.strike()));
+        return remark instanceof Conclusion.LostDuring most
+                && story.contains(new Step.Fault(most.atNanos(), most.strike()));
     }
 
     /** The largest breach of a promise, when the story is about another one. */
@@ -196,32 +286,50 @@ public final class Explanation {
             return Optional.empty();
         } else if (verdict.largest().size() == 2) {
             Operation read = run.history().operation(verdict.largest().get(1).operation());
-            return Optional.of(new Conclusion.Furthest(read.invokedNanos(), read, run.history().operation(verdict.largest().get(0).operation())));
+            return Optional.of(new Conclusion.Furthest(
+                    read.invokedNanos(),
+                    read,
+                    run.history().operation(verdict.largest().get(0).operation())));
         }
         List<Operation> blamed = blamed(verdict, run.history());
         Optional<Operation> told = wrongRead(blamed, run.part(verdict));
         if (told.isEmpty()) {
-            return blamed.stream().anyMatch(Durability.lost(run)::contains) ? mostLost(run) : Optional.empty();
+            return blamed.stream().anyMatch(Durability.lost(run)::contains)
+                    ? mostLost(run)
+                    : Optional.empty();
         }
-        List<ReadStaleness> stale = Staleness.of(run).stream().filter(ReadStaleness::stale).toList();
+        List<ReadStaleness> stale =
+                Staleness.of(run).stream().filter(ReadStaleness::stale).toList();
         return stale.stream()
                 .max(Comparator.comparingLong(ReadStaleness::staleNanos))
                 .filter(oldest -> stale.size() > 1 && !oldest.read().equals(told.get()))
-                .map(oldest -> new Conclusion.Stalest(oldest.read().invokedNanos(), oldest.read(), oldest.staleNanos(), stale.size()));
+                .map(oldest -> new Conclusion.Stalest(
+                        oldest.read().invokedNanos(),
+                        oldest.read(),
+                        oldest.staleNanos(),
+                        stale.size()));
     }
 
     /** The fault during which most writes were lost, if they were lost at least twice as often then as at other times. */
     private static Optional<Claim> mostLost(Dossier run) {
         List<Operation> lost = Durability.lost(run);
-        List<Operation> all = run.history().operations().stream().filter(one -> one.ok() && !one.isRead()).toList();
+        List<Operation> all = run.history().operations().stream()
+                .filter(one -> one.ok() && !one.isRead())
+                .toList();
         Conclusion.LostDuring most = null;
         for (Span<FaultChanged> strike : run.timeline().faults()) {
-            Predicate<Operation> within = one -> one.returnedNanos() >= strike.fromNanos() && one.returnedNanos() <= strike.toNanos();
+            Predicate<Operation> within = one -> one.returnedNanos() >= strike.fromNanos()
+                    && one.returnedNanos() <= strike.toNanos();
             long count = lost.stream().filter(within).count();
             long others = all.stream().filter(within).count();
-            if (strike.ended() != null && !strike.began().description().sentence().isEmpty() && count > 1 && 2 * count > lost.size()
-                    && count * (all.size() - others) >= 2 * (lost.size() - count) * others && (most == null || count > most.count())) {
-                most = new Conclusion.LostDuring(strike.fromNanos(), strike.began(), strike.toNanos(), count, lost.size());
+            if (strike.ended() != null
+                    && !strike.began().description().sentence().isEmpty()
+                    && count > 1
+                    && 2 * count > lost.size()
+                    && count * (all.size() - others) >= 2 * (lost.size() - count) * others
+                    && (most == null || count > most.count())) {
+                most = new Conclusion.LostDuring(
+                        strike.fromNanos(), strike.began(), strike.toNanos(), count, lost.size());
             }
         }
         return Optional.ofNullable(most);

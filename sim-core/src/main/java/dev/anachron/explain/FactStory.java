@@ -1,14 +1,16 @@
 package dev.anachron.explain;
 
-import java.util.stream.Collectors;
-import dev.anachron.spi.Fact;
-import java.util.List;
-import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.Span;
-import java.util.stream.Stream;
 import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The story of a broken invariant: the facts that contradict it, and the leaders before them. */
 final class FactStory {
     private static final int LEADERS_AT_MOST = 3;
@@ -26,7 +28,10 @@ final class FactStory {
         tellRivals(facts.stream().filter(noted -> Roles.leads(noted.fact())).toList(), story);
         facts.forEach(story::state);
         facts.forEach(story::goBackFrom);
-        return story.end(facts.stream().mapToLong(Noted::atNanos).min().orElseThrow(), endNanos, new Conclusion.Broken(endNanos, facts));
+        return story.end(
+                facts.stream().mapToLong(Noted::atNanos).min().orElseThrow(),
+                endNanos,
+                new Conclusion.Broken(endNanos, facts));
     }
 
     /** Tells of leaders of one epoch, and of the votes of each node that voted for several of them. */
@@ -35,7 +40,8 @@ final class FactStory {
         elections.stream()
                 .flatMap(election -> votes(election, story.trace()))
                 .collect(Collectors.groupingBy(Noted::node, TreeMap::new, Collectors.toList()))
-                .values().stream()
+                .values()
+                .stream()
                 .filter(votes -> votes.stream().map(Noted::fact).distinct().count() > 1)
                 .flatMap(List::stream)
                 .forEach(story::state);
@@ -45,7 +51,8 @@ final class FactStory {
     static Stream<Noted> votes(Noted election, Trace trace) {
         return trace.of(Noted.class)
                 .takeWhile(noted -> noted.atNanos() <= election.atNanos())
-                .filter(noted -> noted.fact() instanceof Fact.Voted vote && vote.candidate().equals(election.node())
+                .filter(noted -> noted.fact() instanceof Fact.Voted vote
+                        && vote.candidate().equals(election.node())
                         && vote.epoch() == ((Fact.Role) election.fact()).epoch());
     }
 }

@@ -1,27 +1,28 @@
 package dev.anachron.explain;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import dev.anachron.trace.ClusterTimeline;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.Delivered;
-import java.util.Deque;
-import dev.anachron.trace.TraceEvent.Input;
-import java.util.List;
-import java.util.Map;
 import dev.anachron.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
+import dev.anachron.base.SimTime;
 import dev.anachron.spi.Request;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.Saved;
 import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.base.SimTime;
-import java.util.SortedMap;
 import dev.anachron.trace.TraceEvent.TimerFired;
-import dev.anachron.trace.TraceEvent;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The rules for overload and slow work, which causes alone cannot explain: nothing is lost or refused there, it only
  * comes too late.
@@ -89,7 +90,9 @@ final class Load {
     void take(TraceEvent event) {
         if (event instanceof Input input && input.atNanos() <= toNanos) {
             Deque<Input> working = node(input.process()).working;
-            if (!(input instanceof Delivered message ? message.message().isUrgent() : ((TimerFired) input).timer().isPunctual())) {
+            if (!(input instanceof Delivered message
+                    ? message.message().isUrgent()
+                    : ((TimerFired) input).timer().isPunctual())) {
                 working.clear();
             }
             if (working.isEmpty()) {
@@ -114,14 +117,20 @@ final class Load {
         }
         node.working.clear();
         long tookNanos = effect.atNanos() - input.atNanos();
-        long longestNanos = node.slowest == null ? LONG_NANOS - 1 : node.slowest.untilNanos() - node.slowest.atNanos();
-        if (effect.atNanos() > fromNanos && tookNanos > longestNanos && !wasStopped(id, input.atNanos(), effect.atNanos())) {
+        long longestNanos = node.slowest == null
+                ? LONG_NANOS - 1
+                : node.slowest.untilNanos() - node.slowest.atNanos();
+        if (effect.atNanos() > fromNanos
+                && tookNanos > longestNanos
+                && !wasStopped(id, input.atNanos(), effect.atNanos())) {
             node.slowest = new Path.SlowWork(input.atNanos(), effect.atNanos(), id, wrote);
         }
     }
 
     private boolean wasStopped(NodeId id, long sinceNanos, long untilNanos) {
-        return timeline.stops().stream().anyMatch(stop -> stop.began().node().equals(id) && stop.overlapNanos(sinceNanos, untilNanos) > 0);
+        return timeline.stops().stream()
+                .anyMatch(stop -> stop.began().node().equals(id)
+                        && stop.overlapNanos(sinceNanos, untilNanos) > 0);
     }
 
     private void take(Sent sent) {
@@ -131,20 +140,27 @@ final class Load {
         long afterNanos = sent.atNanos() - fromNanos;
         if (afterNanos >= -comparedNanos && afterNanos < comparedNanos) {
             Node node = node(sent.to());
-            (afterNanos < 0 ? node.before : node.during).merge(sent.message().type(), 1L, Long::sum);
+            (afterNanos < 0 ? node.before : node.during)
+                    .merge(sent.message().type(), 1L, Long::sum);
         }
     }
 
     private void take(Delivered delivered, Node node) {
         long waitedNanos = delivered.atNanos() - delivered.arrivedNanos();
-        if (waitedNanos >= LONG_NANOS && waitedNanos > node.longestWaitNanos && !wasStopped(delivered.to(), delivered.arrivedNanos(), delivered.atNanos())) {
+        if (waitedNanos >= LONG_NANOS
+                && waitedNanos > node.longestWaitNanos
+                && !wasStopped(delivered.to(), delivered.arrivedNanos(), delivered.atNanos())) {
             node.queueSinceNanos = Math.min(node.queueSinceNanos, delivered.arrivedNanos());
             node.longestWaitNanos = waitedNanos;
         }
         if (delivered.message() instanceof Request request) {
             Request last = latest.getOrDefault(request.client(), request);
             node.taken++;
-            node.outdated += last.serial() > request.serial() || (last.serial() == request.serial() && last.attempt() > request.attempt()) ? 1 : 0;
+            node.outdated += last.serial() > request.serial()
+                            || (last.serial() == request.serial()
+                                    && last.attempt() > request.attempt())
+                    ? 1
+                    : 0;
         }
     }
 
@@ -163,7 +179,13 @@ final class Load {
                 .ifPresent(busiest -> {
                     Node node = busiest.getValue();
                     more(busiest.getKey(), node).ifPresent(claims::add);
-                    claims.add(new Path.Queue(Math.max(fromNanos, node.queueSinceNanos), toNanos, busiest.getKey(), node.longestWaitNanos, node.taken, node.outdated));
+                    claims.add(new Path.Queue(
+                            Math.max(fromNanos, node.queueSinceNanos),
+                            toNanos,
+                            busiest.getKey(),
+                            node.longestWaitNanos,
+                            node.taken,
+                            node.outdated));
                 });
         return claims;
     }
@@ -171,8 +193,15 @@ final class Load {
     private Optional<Path> more(NodeId id, Node node) {
         return node.during.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
-                .map(most -> new Path.More(fromNanos, fromNanos + comparedNanos, id, most.getKey(), most.getValue(), node.before.getOrDefault(most.getKey(), 0L)))
-                .filter(more -> comparedNanos >= COMPARABLE_NANOS && more.count() > MUCH_MORE * more.before())
+                .map(most -> new Path.More(
+                        fromNanos,
+                        fromNanos + comparedNanos,
+                        id,
+                        most.getKey(),
+                        most.getValue(),
+                        node.before.getOrDefault(most.getKey(), 0L)))
+                .filter(more -> comparedNanos >= COMPARABLE_NANOS
+                        && more.count() > MUCH_MORE * more.before())
                 .map(more -> more);
     }
 }

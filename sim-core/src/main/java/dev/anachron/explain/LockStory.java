@@ -1,18 +1,19 @@
 package dev.anachron.explain;
 
-import java.util.ArrayList;
 import dev.anachron.base.Command;
-import java.util.Comparator;
 import dev.anachron.check.lock.FencedWrites;
-import dev.anachron.history.History;
 import dev.anachron.check.lock.Holds;
-import dev.anachron.trace.TraceEvent.Insight;
-import java.util.List;
-import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.history.Operation;
-import dev.anachron.trace.TraceEvent.Sent;
-import java.util.stream.Stream;
 import dev.anachron.check.lock.Holds.Hold;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.TraceEvent.Insight;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The story of a write by a client that had lost its lock. */
 final class LockStory {
@@ -37,12 +38,15 @@ final class LockStory {
         return own == null || late == null ? List.of() : tell(write, own, taken, holds, story);
     }
 
-    private static List<Claim> tell(Operation write, Hold own, List<Noted> taken, Holds holds, StoryBuilder story) {
+    private static List<Claim> tell(
+            Operation write, Hold own, List<Noted> taken, Holds holds, StoryBuilder story) {
         History history = story.part.history();
         Noted late = taken.get(taken.size() - 1);
         Noted newer = taken.stream()
-                .filter(noted -> noted.node().equals(late.node()) && FencedWrites.command(noted).token() > own.token())
-                .max(Comparator.comparingLong(noted -> FencedWrites.command(noted).token()))
+                .filter(noted -> noted.node().equals(late.node())
+                        && FencedWrites.command(noted).token() > own.token())
+                .max(Comparator.comparingLong(
+                        noted -> FencedWrites.command(noted).token()))
                 .orElse(null);
         FencedWrites.LostUpdate update = FencedWrites.lost(history).stream()
                 .filter(lost -> lost.by().equals(write) || lost.lost().equals(write))
@@ -56,32 +60,52 @@ final class LockStory {
         Stream.ofNullable(ended).forEach(story::state);
         for (Hold hold : next == null ? List.of(own) : List.of(own, next)) {
             story.state(hold.given());
-            since(hold, history).filter(one -> one.ok() && one.isRead() && one.command().key().equals(write.command().key()))
+            since(hold, history)
+                    .filter(one -> one.ok()
+                            && one.isRead()
+                            && one.command().key().equals(write.command().key()))
                     .findFirst()
-                    .ifPresent(read -> story.add(new Step.Seen(read.returnedNanos(), read, null, List.of())));
+                    .ifPresent(read ->
+                            story.add(new Step.Seen(read.returnedNanos(), read, null, List.of())));
         }
         for (Noted noted : taken) {
             Hold other = holds.of(FencedWrites.command(noted));
-            if (other != null && !other.client().equals(own.client()) && noted.atNanos() >= own.given().atNanos()
+            if (other != null
+                    && !other.client().equals(own.client())
+                    && noted.atNanos() >= own.given().atNanos()
                     && FencedWrites.command(noted).key().equals(write.command().key())) {
                 story.add(new Step.Taken(noted.atNanos(), noted, other.client()));
             }
         }
-        long sentNanos = story.trace().of(Sent.class)
-                .filter(sent -> sent.atNanos() >= write.invokedNanos() && sent.from().equals(write.client()) && sent.to().equals(late.node()))
+        long sentNanos = story.trace()
+                .of(Sent.class)
+                .filter(sent -> sent.atNanos() >= write.invokedNanos()
+                        && sent.from().equals(write.client())
+                        && sent.to().equals(late.node()))
                 .mapToLong(Sent::atNanos)
                 .findFirst()
                 .orElse(write.invokedNanos());
-        story.add(new Step.SentUnderLock(sentNanos, write, ended != null && ended.atNanos() <= sentNanos ? ended : null));
+        story.add(new Step.SentUnderLock(
+                sentNanos, write, ended != null && ended.atNanos() <= sentNanos ? ended : null));
         story.add(new Step.TakenLate(late.atNanos(), write, late, newer));
         story.goBackFrom(late);
-        boolean both = next != null && since(next, history).anyMatch(one -> one.command() instanceof Command.Write);
-        return story.end(own.given().atNanos(), late.atNanos(),
-                new Conclusion.SharedLock(story.latestNanos(late.atNanos()), write, next == null ? null : next.client(), both, update));
+        boolean both = next != null
+                && since(next, history).anyMatch(one -> one.command() instanceof Command.Write);
+        return story.end(
+                own.given().atNanos(),
+                late.atNanos(),
+                new Conclusion.SharedLock(
+                        story.latestNanos(late.atNanos()),
+                        write,
+                        next == null ? null : next.client(),
+                        both,
+                        update));
     }
 
     /** The operations of a holder since it was given the lock. */
     private static Stream<Operation> since(Hold hold, History history) {
-        return history.operations().stream().filter(one -> one.client().equals(hold.client()) && one.invokedNanos() >= hold.given().atNanos());
+        return history.operations().stream()
+                .filter(one -> one.client().equals(hold.client())
+                        && one.invokedNanos() >= hold.given().atNanos());
     }
 }

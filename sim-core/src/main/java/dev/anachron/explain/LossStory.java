@@ -1,12 +1,14 @@
 package dev.anachron.explain;
 
-import dev.anachron.spi.FinalState;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.history.Operation;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.FinalState;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+
 /** The story of a change that was acknowledged or committed, and then lost. */
 final class LossStory {
     private LossStory() {}
@@ -23,8 +25,13 @@ final class LossStory {
         if (told != null) {
             List<NodeId> lacking = paths.tellHolders(told.returnedNanos());
             paths.tellOlder(told.returnedNanos(), version -> true);
-            long lostNanos = election != null ? election.atNanos() : story.latestNanos(told.returnedNanos());
-            paths.tellMessages(lacking.stream().filter(node -> !copies.gains.containsKey(node)).toList(), Math.max(lostNanos, told.returnedNanos()));
+            long lostNanos =
+                    election != null ? election.atNanos() : story.latestNanos(told.returnedNanos());
+            paths.tellMessages(
+                    lacking.stream()
+                            .filter(node -> !copies.gains.containsKey(node))
+                            .toList(),
+                    Math.max(lostNanos, told.returnedNanos()));
             tellLoweredGuarantee(told, story);
         }
         if (!lost && copies.presence() instanceof EntryPresence entry && entry.inPlace != null) {
@@ -34,16 +41,26 @@ final class LossStory {
             ReadStory.tellUnaware(made.node(), made.atNanos(), story);
         }
         FinalState state = story.trace().aftermath().finalState();
-        Value remaining = state == null || told == null ? null : state.values(told.command().key()).get(0);
+        Value remaining = state == null || told == null
+                ? null
+                : state.values(told.command().key()).get(0);
         long atNanos = story.latestNanos(0);
-        return story.end(paths.madeNanos(0), Math.max(atNanos, story.enoughNanos()), new Conclusion.Lost(atNanos, change, remaining == null ? copies.keepers() : List.of(), remaining));
+        return story.end(
+                paths.madeNanos(0),
+                Math.max(atNanos, story.enoughNanos()),
+                new Conclusion.Lost(
+                        atNanos,
+                        change,
+                        remaining == null ? copies.keepers() : List.of(),
+                        remaining));
     }
 
     /** A node that no longer waits for others says so when it acknowledges a write. */
     private static void tellLoweredGuarantee(Operation told, StoryBuilder story) {
         Reasons reasons = new Reasons();
         Reasons.between(story.trace(), told.invokedNanos(), told.returnedNanos()).stream()
-                .filter(reason -> reason.node().equals(told.servedBy()) && reason.party().equals(reason.node()))
+                .filter(reason -> reason.node().equals(told.servedBy())
+                        && reason.party().equals(reason.node()))
                 .limit(1)
                 .forEach(reason -> reasons.add(reason, ""));
         reasons.refusals().forEach(story::add);

@@ -1,28 +1,28 @@
 package dev.anachron.explain;
 
-import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.trace.Disturbance;
-import dev.anachron.trace.TraceEvent.Dropped;
-import dev.anachron.trace.Disturbance.Effect;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import dev.anachron.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.base.SimTime;
+import dev.anachron.explain.Path.End;
+import dev.anachron.explain.Path.Purpose;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Routed;
-import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.base.SimTime;
-import java.util.SortedSet;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.Disturbance.Effect;
 import dev.anachron.trace.Span;
-import java.util.stream.Stream;
 import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeSet;
-import dev.anachron.explain.Path.End;
-import dev.anachron.explain.Path.Purpose;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Follows messages to their ends, and counts those that ended alike. */
 final class MessageEnds {
@@ -74,8 +74,10 @@ final class MessageEnds {
         return null;
     }
 
-    private void classify(Sent sent, @Nullable Disturbance disturbance, long arrivedNanos, long handledNanos) {
-        Span<ProcessChanged> stop = story.timeline().stop(sent.to(), arrivedNanos == SimTime.NEVER ? sent.atNanos() : arrivedNanos);
+    private void classify(
+            Sent sent, @Nullable Disturbance disturbance, long arrivedNanos, long handledNanos) {
+        Span<ProcessChanged> stop = story.timeline()
+                .stop(sent.to(), arrivedNanos == SimTime.NEVER ? sent.atNanos() : arrivedNanos);
         Effect effect = disturbance == null ? null : disturbance.effect();
         if (disturbance != null && (effect == Effect.HELD || effect == Effect.DELAYED)) {
             count(sent, disturbance, arrivedNanos);
@@ -100,7 +102,8 @@ final class MessageEnds {
     }
 
     void count(Sent sent, End end, int fault, long arrivedNanos) {
-        Tally tally = tallies.computeIfAbsent(new Kind(end, purpose(sent), fault, sent.from()), unused -> new Tally());
+        Tally tally = tallies.computeIfAbsent(
+                new Kind(end, purpose(sent), fault, sent.from()), unused -> new Tally());
         tally.to.add(sent.to());
         tally.types.add(sent.message().type());
         tally.firstNanos = Math.min(tally.firstNanos, sent.atNanos());
@@ -116,21 +119,34 @@ final class MessageEnds {
         if (sent.message() instanceof Request request && request.client().equals(sent.from())) {
             return Purpose.REQUEST;
         }
-        return sent.message() instanceof Response || sent.message() instanceof Routed ? Purpose.ANSWER : Purpose.OTHER;
+        return sent.message() instanceof Response || sent.message() instanceof Routed
+                ? Purpose.ANSWER
+                : Purpose.OTHER;
     }
 
     /** The ends, after the whole trace: first those for which the violation needs a fault, then the most frequent ones. */
     List<Path.Messages> ends() {
-        underWay.forEach((id, sent) -> classify(sent, story.trace().aftermath().underWay().get(id), SimTime.NEVER, SimTime.NEVER));
+        underWay.forEach((id, sent) -> classify(
+                sent, story.trace().aftermath().underWay().get(id), SimTime.NEVER, SimTime.NEVER));
         underWay.clear();
         Map<List<Object>, Path.Messages> alike = new LinkedHashMap<>();
         tallies.forEach((kind, tally) -> alike.merge(
                 List.of(kind.end, kind.purpose, kind.fault, tally.to),
-                new Path.Messages(tally.firstNanos, tally.lastNanos, kind.end, kind.purpose, List.of(kind.from), List.copyOf(tally.to),
-                        List.copyOf(tally.types), tally.count, story.strike(kind.fault), tally.arrived < tally.count ? 0 : tally.tookNanos / tally.count),
+                new Path.Messages(
+                        tally.firstNanos,
+                        tally.lastNanos,
+                        kind.end,
+                        kind.purpose,
+                        List.of(kind.from),
+                        List.copyOf(tally.to),
+                        List.copyOf(tally.types),
+                        tally.count,
+                        story.strike(kind.fault),
+                        tally.arrived < tally.count ? 0 : tally.tookNanos / tally.count),
                 MessageEnds::together));
         return alike.values().stream()
-                .sorted(Comparator.comparing((Path.Messages some) -> !isNeeded(some)).thenComparingLong(some -> -some.count()))
+                .sorted(Comparator.comparing((Path.Messages some) -> !isNeeded(some))
+                        .thenComparingLong(some -> -some.count()))
                 .toList();
     }
 
@@ -142,9 +158,20 @@ final class MessageEnds {
     private static Path.Messages together(Path.Messages one, Path.Messages other) {
         long count = one.count() + other.count();
         boolean arrived = one.tookNanos() > 0 && other.tookNanos() > 0;
-        return new Path.Messages(Math.min(one.atNanos(), other.atNanos()), Math.max(one.untilNanos(), other.untilNanos()), one.end(), one.purpose(),
-                union(one.from(), other.from()), one.to(), union(one.types(), other.types()), count, one.fault(),
-                arrived ? (one.tookNanos() * one.count() + other.tookNanos() * other.count()) / count : 0);
+        return new Path.Messages(
+                Math.min(one.atNanos(), other.atNanos()),
+                Math.max(one.untilNanos(), other.untilNanos()),
+                one.end(),
+                one.purpose(),
+                union(one.from(), other.from()),
+                one.to(),
+                union(one.types(), other.types()),
+                count,
+                one.fault(),
+                arrived
+                        ? (one.tookNanos() * one.count() + other.tookNanos() * other.count())
+                                / count
+                        : 0);
     }
 
     static <T extends Comparable<T>> List<T> union(List<T> one, List<T> other) {

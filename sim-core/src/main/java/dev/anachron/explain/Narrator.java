@@ -2,7 +2,9 @@ package dev.anachron.explain;
 
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
+
 import java.util.List;
+
 /** Puts the claims of one story into words. No other code words a story, and no code reads these sentences. */
 public final class Narrator {
     private final Notation notation;
@@ -30,7 +32,11 @@ public final class Narrator {
         } else {
             text = new ConclusionSentences(notation).of((Conclusion) claim);
         }
-        return new Evidence(claim instanceof Claim.OfOperation one ? one.operation().id() : -1, claim.atNanos(), text, notation.named());
+        return new Evidence(
+                claim instanceof Claim.OfOperation one ? one.operation().id() : -1,
+                claim.atNanos(),
+                text,
+                notation.named());
     }
 
     /** A claim about a stretch of time as a clause, without its times and numbers. */

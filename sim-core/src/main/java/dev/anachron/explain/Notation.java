@@ -2,19 +2,20 @@ package dev.anachron.explain;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Digits;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.LinkedHashSet;
 import java.util.List;
-import dev.anachron.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
-import dev.anachron.check.invariant.Roles;
 import java.util.Set;
-import dev.anachron.base.SimTime;
-import dev.anachron.base.Value;
-import dev.anachron.base.Version;
+import org.jspecify.annotations.Nullable;
+
 /** How the sentences of one story name parties, entries, answers and faults. */
 final class Notation {
     /** Longer lists of parties are told by their ends. */
@@ -45,7 +46,9 @@ final class Notation {
     /** {@code n1, n2 and n3}. */
     String names(List<NodeId> parties) {
         named.addAll(parties);
-        return parties.size() <= NAMES_AT_MOST ? NodeId.list(parties) : parties.get(0) + " and " + (parties.size() - 1) + " others";
+        return parties.size() <= NAMES_AT_MOST
+                ? NodeId.list(parties)
+                : parties.get(0) + " and " + (parties.size() - 1) + " others";
     }
 
     /** The protocol's word for an epoch. */
@@ -90,14 +93,15 @@ final class Notation {
         List<Value> items = Value.items(read.value());
         return items.size() <= Value.FEW_ITEMS || item == null
                 ? key + " = " + Value.brief(read.value())
-                : key + " (" + items.size() + " items)" + (items.contains(item) ? " with " : " without ") + item.text();
+                : key + " (" + items.size() + " items)"
+                        + (items.contains(item) ? " with " : " without ") + item.text();
     }
 
     /** {@code the partition at 2.000 s}. */
     static String faultAt(FaultChanged strike) {
-        return "the " + strike.description().type().noun() + " at " + SimTime.moment(strike.atNanos());
+        return "the " + strike.description().type().noun() + " at "
+                + SimTime.moment(strike.atNanos());
     }
-
 
     /** The content of an entry: the command of a client, or else its own description. */
     static String content(Fact.Apply apply) {
@@ -125,11 +129,12 @@ final class Notation {
 
     private static String ordinal(long number) {
         long tens = number % 100;
-        return number + switch (tens >= 11 && tens <= 13 ? 0 : (int) (number % 10)) {
-            case 1 -> "st";
-            case 2 -> "nd";
-            case 3 -> "rd";
-            default -> "th";
-        };
+        return number
+                + switch (tens >= 11 && tens <= 13 ? 0 : (int) (number % 10)) {
+                    case 1 -> "st";
+                    case 2 -> "nd";
+                    case 3 -> "rd";
+                    default -> "th";
+                };
     }
 }

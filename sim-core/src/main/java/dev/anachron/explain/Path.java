@@ -1,11 +1,12 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.Response;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.List;
-import dev.anachron.base.NodeId;
 import org.jspecify.annotations.Nullable;
-import dev.anachron.spi.Response;
+
 /** A claim about a stretch of time: where messages ended, and what nodes waited for. */
 public sealed interface Path extends Claim {
     /** The last moment to which it refers. */
@@ -39,8 +40,18 @@ public sealed interface Path extends Claim {
      * @param fault the strike that did it
      * @param tookNanos the mean time until they arrived, if all did; otherwise 0
      */
-    record Messages(long atNanos, long untilNanos, End end, Purpose purpose, List<NodeId> from, List<NodeId> to,
-            List<String> types, long count, @Nullable FaultChanged fault, long tookNanos) implements Path {}
+    record Messages(
+            long atNanos,
+            long untilNanos,
+            End end,
+            Purpose purpose,
+            List<NodeId> from,
+            List<NodeId> to,
+            List<String> types,
+            long count,
+            @Nullable FaultChanged fault,
+            long tookNanos)
+            implements Path {}
 
     /**
      * Nodes refused what others asked of them.
@@ -49,18 +60,40 @@ public sealed interface Path extends Claim {
      * @param why the reason that each gave most often
      * @param always whether they gave no other reason
      */
-    record Refused(long atNanos, long untilNanos, List<NodeId> nodes, List<NodeId> askers, String type, long count, String why, boolean always)
+    record Refused(
+            long atNanos,
+            long untilNanos,
+            List<NodeId> nodes,
+            List<NodeId> askers,
+            String type,
+            long count,
+            String why,
+            boolean always)
             implements Path {}
 
     /** Nodes gave a client this kind of answer, and did not do what it had asked for. */
-    record PutOff(long atNanos, long untilNanos, List<NodeId> nodes, NodeId client, long count, Response answer) implements Path {}
+    record PutOff(
+            long atNanos,
+            long untilNanos,
+            List<NodeId> nodes,
+            NodeId client,
+            long count,
+            Response answer)
+            implements Path {}
 
     /**
      * Nodes took up requests of a client, and did not answer them for long or until the end.
      *
      * @param what that for which they waited; empty if they did not say
      */
-    record Unanswered(long atNanos, long untilNanos, List<NodeId> nodes, NodeId client, long count, String what) implements Path {}
+    record Unanswered(
+            long atNanos,
+            long untilNanos,
+            List<NodeId> nodes,
+            NodeId client,
+            long count,
+            String what)
+            implements Path {}
 
     /** Nodes or clients waited for something, on their own account or for another node. */
     record Waited(long atNanos, long untilNanos, List<NodeId> nodes, String what) implements Path {}
@@ -77,7 +110,14 @@ public sealed interface Path extends Claim {
      *
      * @param voters the others that gave it one at some time; null if its protocol notes no votes
      */
-    record Stood(long atNanos, long untilNanos, NodeId node, long count, Fact.Role last, @Nullable List<NodeId> voters) implements Path {}
+    record Stood(
+            long atNanos,
+            long untilNanos,
+            NodeId node,
+            long count,
+            Fact.Role last,
+            @Nullable List<NodeId> voters)
+            implements Path {}
 
     /**
      * A client sent nothing.
@@ -95,11 +135,19 @@ public sealed interface Path extends Claim {
      * @param taken the number of requests that it took up
      * @param outdated the number of these that their clients had repeated or replaced by then
      */
-    record Queue(long atNanos, long untilNanos, NodeId node, long longestNanos, long taken, long outdated) implements Path {}
+    record Queue(
+            long atNanos,
+            long untilNanos,
+            NodeId node,
+            long longestNanos,
+            long taken,
+            long outdated)
+            implements Path {}
 
     /** One handler of a node took from the first moment to the last. */
     record SlowWork(long atNanos, long untilNanos, NodeId node, boolean wrote) implements Path {}
 
     /** A node was sent many more messages of one type than in the same time before. */
-    record More(long atNanos, long untilNanos, NodeId node, String type, long count, long before) implements Path {}
+    record More(long atNanos, long untilNanos, NodeId node, String type, long count, long before)
+            implements Path {}
 }

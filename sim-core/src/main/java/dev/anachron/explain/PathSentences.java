@@ -1,44 +1,73 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.FaultType;
-import java.util.List;
 import dev.anachron.base.Digits;
-import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.base.NodeId;
-import dev.anachron.spi.Response;
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.spi.Response;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+
+import java.util.List;
+
 /** The sentences about where messages ended, and what nodes waited for. */
 record PathSentences(Notation say) {
     String of(Path path) {
-        String until = SimTime.moment(path.untilNanos()).equals(SimTime.moment(path.atNanos())) ? "" : " until " + SimTime.moment(path.untilNanos());
+        String until = SimTime.moment(path.untilNanos()).equals(SimTime.moment(path.atNanos()))
+                ? ""
+                : " until " + SimTime.moment(path.untilNanos());
         if (path instanceof Path.Messages messages) {
-            return Notation.capitalised((until.isEmpty() ? "" : until.strip() + ", ") + (messages.count() == 1 ? "one" : Digits.grouped(messages.count())) + " " + messages(messages)) + ".";
+            return Notation.capitalised((until.isEmpty() ? "" : until.strip() + ", ")
+                            + (messages.count() == 1 ? "one" : Digits.grouped(messages.count()))
+                            + " " + messages(messages))
+                    + ".";
         } else if (path instanceof Path.Refused refused) {
-            return refusal(refused) + (refused.count() == 1 ? "" : " " + Notation.times(refused.count()) + until)
+            return refusal(refused)
+                    + (refused.count() == 1 ? "" : " " + Notation.times(refused.count()) + until)
                     + (refused.always() ? ": " : ", for example: ") + refused.why() + ".";
         } else if (path instanceof Path.PutOff answers) {
-            return say.names(answers.nodes()) + " answered " + say.name(answers.client()) + " " + Notation.times(answers.count()) + until + ": " + answer(answers.answer()) + ".";
+            return say.names(answers.nodes()) + " answered " + say.name(answers.client()) + " "
+                    + Notation.times(answers.count()) + until + ": " + answer(answers.answer())
+                    + ".";
         } else if (path instanceof Path.Unanswered requests) {
-            return say.names(requests.nodes()) + " took up " + Notation.count(requests.count(), "request") + " of " + say.name(requests.client())
-                    + until + (requests.what().isEmpty() ? ", and kept " + (requests.count() == 1 ? "it" : "them") + " waiting." : ", and " + each(requests.nodes()) + "waited for " + requests.what() + ".");
+            return say.names(requests.nodes()) + " took up "
+                    + Notation.count(requests.count(), "request") + " of "
+                    + say.name(requests.client()) + until
+                    + (requests.what().isEmpty()
+                            ? ", and kept " + (requests.count() == 1 ? "it" : "them") + " waiting."
+                            : ", and " + each(requests.nodes()) + "waited for " + requests.what()
+                                    + ".");
         } else if (path instanceof Path.Leaderless none) {
-            return "No node " + (none.shard().isEmpty() ? "" : "of " + none.shard() + " ") + "led from here on" + until + ".";
+            return "No node " + (none.shard().isEmpty() ? "" : "of " + none.shard() + " ")
+                    + "led from here on" + until + ".";
         } else if (path instanceof Path.Stood stood) {
- List<NodeId> voters = stood.voters();
-            return say.name(stood.node()) + " asked for votes " + Notation.times(stood.count()) + until + ", at last in " + Roles.reign(stood.last())
-                    + (voters == null ? "." : voters.isEmpty() ? "; no other node voted for it." : "; " + say.names(voters) + " voted for it at some time.");
+            List<NodeId> voters = stood.voters();
+            return say.name(stood.node()) + " asked for votes " + Notation.times(stood.count())
+                    + until + ", at last in " + Roles.reign(stood.last())
+                    + (voters == null
+                            ? "."
+                            : voters.isEmpty()
+                                    ? "; no other node voted for it."
+                                    : "; " + say.names(voters) + " voted for it at some time.");
         } else if (path instanceof Path.NeverStood) {
             return clause(path) + until + ".";
         } else if (path instanceof Path.Silent silent) {
-            return say.name(silent.client()) + " sent nothing from here on" + until + (silent.paused() ? ", and was paused for most of that time." : ".");
+            return say.name(silent.client()) + " sent nothing from here on" + until
+                    + (silent.paused() ? ", and was paused for most of that time." : ".");
         } else if (path instanceof Path.Queue queue) {
-            return "Messages waited at " + say.name(queue.node()) + ", one of them for " + SimTime.length(queue.longestNanos()) + "."
-                    + (queue.outdated() == 0 ? "" : " Of the " + Notation.count(queue.taken(), "request") + " that it took up" + until + ", "
-                            + Digits.grouped(queue.outdated()) + Notation.were(queue.outdated()) + " outdated: the client had asked again by then.");
+            return "Messages waited at " + say.name(queue.node()) + ", one of them for "
+                    + SimTime.length(queue.longestNanos()) + "."
+                    + (queue.outdated() == 0
+                            ? ""
+                            : " Of the " + Notation.count(queue.taken(), "request")
+                                    + " that it took up" + until + ", "
+                                    + Digits.grouped(queue.outdated())
+                                    + Notation.were(queue.outdated())
+                                    + " outdated: the client had asked again by then.");
         } else if (path instanceof Path.More more) {
-            return Notation.count(more.count(), more.type() + " message") + " were sent to " + say.name(more.node()) + until + ", and "
-                    + Digits.grouped(more.before()) + " in the same time before.";
+            return Notation.count(more.count(), more.type() + " message") + " were sent to "
+                    + say.name(more.node()) + until + ", and " + Digits.grouped(more.before())
+                    + " in the same time before.";
         }
         return clause(path) + ".";
     }
@@ -52,19 +81,30 @@ record PathSentences(Notation say) {
         } else if (path instanceof Path.PutOff answers) {
             return say.names(answers.nodes()) + " answered \"" + answer(answers.answer()) + "\"";
         } else if (path instanceof Path.Unanswered requests) {
-            return say.names(requests.nodes()) + ", which it asked, " + (requests.what().isEmpty() ? "did not answer" : each(requests.nodes()) + "waited for " + requests.what());
+            return say.names(requests.nodes()) + ", which it asked, "
+                    + (requests.what().isEmpty()
+                            ? "did not answer"
+                            : each(requests.nodes()) + "waited for " + requests.what());
         } else if (path instanceof Path.Waited waited) {
-            return say.names(waited.nodes()) + " " + each(waited.nodes()) + "waited for " + waited.what();
+            return say.names(waited.nodes()) + " " + each(waited.nodes()) + "waited for "
+                    + waited.what();
         } else if (path instanceof Path.Queue queue) {
-            return say.name(queue.node()) + " was busy" + (2 * queue.outdated() > queue.taken() ? " with requests that clients had already repeated" : " and kept messages waiting");
+            return say.name(queue.node()) + " was busy"
+                    + (2 * queue.outdated() > queue.taken()
+                            ? " with requests that clients had already repeated"
+                            : " and kept messages waiting");
         } else if (path instanceof Path.NeverStood none) {
             return say.names(none.nodes()) + " never asked for votes";
         } else if (path instanceof Path.Silent silent) {
-            return say.name(silent.client()) + (silent.paused() ? " was paused, and" : "") + " sent nothing for " + SimTime.length(silent.untilNanos() - silent.atNanos());
+            return say.name(silent.client()) + (silent.paused() ? " was paused, and" : "")
+                    + " sent nothing for " + SimTime.length(silent.untilNanos() - silent.atNanos());
         } else if (path instanceof Path.SlowWork work) {
-            return say.name(work.node()) + " needed " + SimTime.length(work.untilNanos() - work.atNanos()) + (work.wrote() ? " for one write to its disk" : " for one piece of work");
+            return say.name(work.node()) + " needed "
+                    + SimTime.length(work.untilNanos() - work.atNanos())
+                    + (work.wrote() ? " for one write to its disk" : " for one piece of work");
         } else if (path instanceof Path.More more) {
-            return say.name(more.node()) + " got many more " + more.type() + " messages than before";
+            return say.name(more.node()) + " got many more " + more.type()
+                    + " messages than before";
         }
         return "no node led for " + SimTime.length(path.untilNanos() - path.atNanos());
     }
@@ -81,17 +121,28 @@ record PathSentences(Notation say) {
         String receivers = some.to().size() == 1 ? "which was " : "which were ";
         FaultChanged fault = some.fault();
         String took = SimTime.length(some.tookNanos()) + (one ? "" : " on average");
-        return noun + (one ? "" : "s") + " from " + say.names(some.from()) + switch (some.end()) {
-            case RECEIVER_DOWN -> " went to " + say.names(some.to()) + ", " + receivers + "down";
-            case RECEIVER_PAUSED -> " went to " + say.names(some.to()) + ", " + receivers + "paused";
-            case LOST -> to(some) + were + " lost" + (fault != null && fault.description().type() == FaultType.PARTITION ? " in the partition" : "");
-            case QUEUE_FULL -> to(some) + were + " dropped from a full queue";
-            case HELD -> to(some) + were + " held back";
-            case LATE -> to(some) + (some.tookNanos() == 0 ? were + " delayed" : " took " + took);
-            case UNDER_WAY -> to(some) + were + " still on " + (one ? "its" : "their") + " way when " + (one ? "it was" : "they were") + " needed"
-                    + (some.tookNanos() == 0 ? "" : ", and took " + took);
-            case IGNORED -> to(some) + " told of it, but it was not stored";
-        };
+        return noun + (one ? "" : "s") + " from " + say.names(some.from())
+                + switch (some.end()) {
+                    case RECEIVER_DOWN ->
+                        " went to " + say.names(some.to()) + ", " + receivers + "down";
+                    case RECEIVER_PAUSED ->
+                        " went to " + say.names(some.to()) + ", " + receivers + "paused";
+                    case LOST ->
+                        to(some) + were + " lost"
+                                + (fault != null
+                                                && fault.description().type() == FaultType.PARTITION
+                                        ? " in the partition"
+                                        : "");
+                    case QUEUE_FULL -> to(some) + were + " dropped from a full queue";
+                    case HELD -> to(some) + were + " held back";
+                    case LATE ->
+                        to(some) + (some.tookNanos() == 0 ? were + " delayed" : " took " + took);
+                    case UNDER_WAY ->
+                        to(some) + were + " still on " + (one ? "its" : "their") + " way when "
+                                + (one ? "it was" : "they were") + " needed"
+                                + (some.tookNanos() == 0 ? "" : ", and took " + took);
+                    case IGNORED -> to(some) + " told of it, but it was not stored";
+                };
     }
 
     /** A reason speaks of one node. */
@@ -108,7 +159,9 @@ record PathSentences(Notation say) {
         if (refused.type().isEmpty() && refused.askers().equals(refused.nodes())) {
             return nodes + " did not follow its usual rule";
         }
-        return nodes + " refused " + (refused.type().isEmpty() ? "" : "the " + refused.type() + " of ") + say.names(refused.askers());
+        return nodes + " refused "
+                + (refused.type().isEmpty() ? "" : "the " + refused.type() + " of ")
+                + say.names(refused.askers());
     }
 
     private String answer(Response response) {

@@ -1,28 +1,29 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.Command;
-import java.util.Comparator;
 import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.anachron.history.Operation;
 import java.util.Optional;
-import dev.anachron.trace.ReplicaState;
-import dev.anachron.check.invariant.Roles;
-import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.base.SimTime;
 import java.util.SortedMap;
-import dev.anachron.trace.Span;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import dev.anachron.base.Value;
-import dev.anachron.base.Version;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** The story of a wrong answer: which change it missed, and why its node did not have that change. */
 final class ReadStory {
     private static final int OTHER_READS_AT_MOST = 2;
@@ -52,15 +53,24 @@ final class ReadStory {
         long answeredNanos = exchange.answeredNanos();
         MissedChange missed = MissedChange.of(answer, blamed, story.part);
         Conclusion conclusion = missed.conclusion();
-        long sinceNanos = blamed.stream().mapToLong(Operation::invokedNanos).reduce(answer.invokedNanos(), Math::min);
+        long sinceNanos = blamed.stream()
+                .mapToLong(Operation::invokedNanos)
+                .reduce(answer.invokedNanos(), Math::min);
         Change change = missed.change();
         if (change != null) {
             sinceNanos = follow(change);
         } else {
             conclusion = tellWithoutChange(blamed, conclusion);
         }
-        List<Operation> reads = blamed.stream().filter(one -> one.ok() && one.isRead() && one.id() != answer.id() && one.invokedNanos() < answeredNanos).toList();
-        StoryBuilder.last(reads, OTHER_READS_AT_MOST).forEach(read -> story.add(new Step.Seen(read.returnedNanos(), read, missed.item(), sources(read))));
+        List<Operation> reads = blamed.stream()
+                .filter(one -> one.ok()
+                        && one.isRead()
+                        && one.id() != answer.id()
+                        && one.invokedNanos() < answeredNanos)
+                .toList();
+        StoryBuilder.last(reads, OTHER_READS_AT_MOST)
+                .forEach(read -> story.add(
+                        new Step.Seen(read.returnedNanos(), read, missed.item(), sources(read))));
         tellExchange(missed.item());
         return story.end(sinceNanos, answeredNanos, conclusion);
     }
@@ -68,18 +78,39 @@ final class ReadStory {
     private void tellExchange(@Nullable Value item) {
         Sent asked = exchange.asked();
         if (!server.equals(answer.client())) {
-            story.add(asked == null ? new Step.Asked(answer.invokedNanos(), answer, null) : new Step.Asked(asked.atNanos(), answer, server));
+            story.add(
+                    asked == null
+                            ? new Step.Asked(answer.invokedNanos(), answer, null)
+                            : new Step.Asked(asked.atNanos(), answer, server));
         }
-        boolean logged = answer.isRead() && !story.part.history().circumstances().leaderless() && story.trace().of(Noted.class)
-                .takeWhile(noted -> noted.atNanos() <= exchange.answeredNanos())
-                .anyMatch(noted -> answer.version().equals(noted.fact() instanceof Fact.Append append ? append.entry() : noted.fact() instanceof Fact.Apply apply ? apply.entry() : null));
-        story.add(new Step.Answered(exchange.answeredNanos(), answer, server, exchange.account(), logged ? answer.version() : Version.NONE, item));
+        boolean logged = answer.isRead()
+                && !story.part.history().circumstances().leaderless()
+                && story.trace()
+                        .of(Noted.class)
+                        .takeWhile(noted -> noted.atNanos() <= exchange.answeredNanos())
+                        .anyMatch(noted -> answer.version()
+                                .equals(
+                                        noted.fact() instanceof Fact.Append append
+                                                ? append.entry()
+                                                : noted.fact() instanceof Fact.Apply apply
+                                                        ? apply.entry()
+                                                        : null));
+        story.add(new Step.Answered(
+                exchange.answeredNanos(),
+                answer,
+                server,
+                exchange.account(),
+                logged ? answer.version() : Version.NONE,
+                item));
         Stream.ofNullable(exchange.completed()).forEach(story::goBackFrom);
     }
 
     /** The replicas that gave a node the version with which it answered. */
     private List<NodeId> sources(Operation read) {
-        return Exchange.of(read, story.trace()).heard().stream().filter(heard -> heard.version().equals(read.version())).map(Fact.Served.Heard::replica).toList();
+        return Exchange.of(read, story.trace()).heard().stream()
+                .filter(heard -> heard.version().equals(read.version()))
+                .map(Fact.Served.Heard::replica)
+                .toList();
     }
 
     /** Follows the change up to the answer; returns when it was made. */
@@ -88,8 +119,12 @@ final class ReadStory {
         ChangePaths paths = new ChangePaths(story, change, answeredNanos);
         Copies copies = paths.copies;
         paths.tellMade();
-        List<NodeId> lacking = copies.presence() instanceof VersionPresence versions ? ofVersions(change, paths, versions) : ofLog(change, paths);
-        paths.tellMessages(lacking.stream().filter(node -> !copies.gains.containsKey(node)).toList(), answeredNanos);
+        List<NodeId> lacking = copies.presence() instanceof VersionPresence versions
+                ? ofVersions(change, paths, versions)
+                : ofLog(change, paths);
+        paths.tellMessages(
+                lacking.stream().filter(node -> !copies.gains.containsKey(node)).toList(),
+                answeredNanos);
         return paths.madeNanos(answer.invokedNanos());
     }
 
@@ -101,12 +136,20 @@ final class ReadStory {
             return List.of(server);
         }
         Copy.ElectedWithout usurper = paths.copies.usurper;
-        if (usurper != null && state.applied().epoch() > change.version().epoch() && !paths.copies.holders().contains(server)) {
+        if (usurper != null
+                && state.applied().epoch() > change.version().epoch()
+                && !paths.copies.holders().contains(server)) {
             paths.tellUsurper();
             paths.tellLosses(node -> true);
-        } else if (!paths.tellLosses(server::equals) && state.applied().position() < change.version().position()
+        } else if (!paths.tellLosses(server::equals)
+                && state.applied().position() < change.version().position()
                 && story.trace().events().noted(Fact.Apply.class).iterator().hasNext()) {
-            story.add(new Copy.Behind(answeredNanos, change, server, state.applied(), ((EntryPresence) paths.copies.presence()).isLogged(state)));
+            story.add(new Copy.Behind(
+                    answeredNanos,
+                    change,
+                    server,
+                    state.applied(),
+                    ((EntryPresence) paths.copies.presence()).isLogged(state)));
         }
         return List.of(server);
     }
@@ -115,15 +158,21 @@ final class ReadStory {
     private List<NodeId> ofVersions(Change change, ChangePaths paths, VersionPresence versions) {
         long answeredNanos = exchange.answeredNanos();
         Operation told = change.operation();
-        long knownNanos = Math.min(told == null ? SimTime.NEVER : told.returnedNanos(), answer.invokedNanos());
-        List<NodeId> asked = exchange.heard().stream().map(Fact.Served.Heard::replica).toList();
+        long knownNanos = Math.min(
+                told == null ? SimTime.NEVER : told.returnedNanos(), answer.invokedNanos());
+        List<NodeId> asked =
+                exchange.heard().stream().map(Fact.Served.Heard::replica).toList();
         List<NodeId> lacking = asked.isEmpty() ? List.of(server) : asked;
         paths.tellHolders(knownNanos);
-        paths.tellLosses(node -> lacking.contains(node) || paths.copies.holders().isEmpty());
+        paths.tellLosses(
+                node -> lacking.contains(node) || paths.copies.holders().isEmpty());
         paths.tellOlder(knownNanos, answer.version()::equals);
-        if (asked.isEmpty() && !paths.copies.holders().contains(server) && story.part.shard().nodes().contains(server)) {
+        if (asked.isEmpty()
+                && !paths.copies.holders().contains(server)
+                && story.part.shard().nodes().contains(server)) {
             story.add(new Copy.Lacked(answeredNanos, change, server));
-        } else if (!asked.isEmpty() && exchange.heard().stream().noneMatch(heard -> versions.covers(heard.version()))) {
+        } else if (!asked.isEmpty()
+                && exchange.heard().stream().noneMatch(heard -> versions.covers(heard.version()))) {
             story.add(new Copy.Heard(answeredNanos, change, server, asked));
         }
         Noted made = versions.made();
@@ -148,7 +197,10 @@ final class ReadStory {
         Span<Noted> own = story.timeline().role(node, atNanos);
         Optional<Noted> later = story.timeline().leaderships().stream()
                 .map(Span::began)
-                .filter(noted -> noted.atNanos() <= atNanos && own != null && Roles.leads(own.began().fact()) && epoch(noted) > epoch(own.began()))
+                .filter(noted -> noted.atNanos() <= atNanos
+                        && own != null
+                        && Roles.leads(own.began().fact())
+                        && epoch(noted) > epoch(own.began()))
                 .max(Comparator.comparingLong(ReadStory::epoch));
         later.ifPresent(election -> {
             story.state(election);
@@ -164,24 +216,43 @@ final class ReadStory {
     /** An answer that missed nothing may show too much: a request that was executed twice, or siblings. */
     private Conclusion tellWithoutChange(List<Operation> blamed, Conclusion otherwise) {
         String key = answer.command().key();
-        long untilNanos = blamed.stream().mapToLong(Operation::latestEffectNanos).reduce(answer.returnedNanos(), Math::max);
+        long untilNanos = blamed.stream()
+                .mapToLong(Operation::latestEffectNanos)
+                .reduce(answer.returnedNanos(), Math::max);
         Map<Described, SortedMap<Version, Noted>> byContent = new LinkedHashMap<>();
         for (Noted noted : story.trace().events().noted(Fact.Apply.class)) {
             Fact.Apply apply = (Fact.Apply) noted.fact();
             Command command = apply.command();
-            if (noted.node().equals(server) && noted.atNanos() <= untilNanos && apply.effective() && command != null && !command.readsOnly() && command.key().equals(key)) {
-                byContent.computeIfAbsent(apply.content(), unused -> new TreeMap<>()).putIfAbsent(apply.entry(), noted);
+            if (noted.node().equals(server)
+                    && noted.atNanos() <= untilNanos
+                    && apply.effective()
+                    && command != null
+                    && !command.readsOnly()
+                    && command.key().equals(key)) {
+                byContent
+                        .computeIfAbsent(apply.content(), unused -> new TreeMap<>())
+                        .putIfAbsent(apply.entry(), noted);
             }
         }
-        List<Noted> repeated = byContent.values().stream().filter(entries -> entries.size() > 1).findFirst().map(entries -> List.copyOf(entries.values())).orElse(List.of());
+        List<Noted> repeated = byContent.values().stream()
+                .filter(entries -> entries.size() > 1)
+                .findFirst()
+                .map(entries -> List.copyOf(entries.values()))
+                .orElse(List.of());
         if (!repeated.isEmpty() && otherwise instanceof Conclusion.Unexplained) {
             story.add(new Copy.Repeated(repeated.get(repeated.size() - 1).atNanos(), repeated));
-            return new Conclusion.DoneAgain(story.latestNanos(answer.returnedNanos()), repeated.size());
+            return new Conclusion.DoneAgain(
+                    story.latestNanos(answer.returnedNanos()), repeated.size());
         }
-        List<Value> siblings = answer.value() instanceof Value.Siblings all ? all.values() : List.of();
+        List<Value> siblings =
+                answer.value() instanceof Value.Siblings all ? all.values() : List.of();
         Stream<Operation> writers = story.part.history().operations().stream()
-                .filter(one -> one.command() instanceof Command.Write write && write.key().equals(key) && siblings.contains(write.value()));
-        for (Operation change : Stream.concat(blamed.stream(), writers).filter(one -> one.ok() && !one.isRead() && one.precedes(answer)).toList()) {
+                .filter(one -> one.command() instanceof Command.Write write
+                        && write.key().equals(key)
+                        && siblings.contains(write.value()));
+        for (Operation change : Stream.concat(blamed.stream(), writers)
+                .filter(one -> one.ok() && !one.isRead() && one.precedes(answer))
+                .toList()) {
             new ChangePaths(story, Change.of(change), exchange.answeredNanos()).tellMade();
         }
         return otherwise;

@@ -1,31 +1,32 @@
 package dev.anachron.explain;
 
-import java.util.ArrayDeque;
-import dev.anachron.trace.CausalGraph;
-import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.Delivered;
-import java.util.Deque;
 import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.invariant.Roles;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import dev.anachron.spi.Routed;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import dev.anachron.trace.Reason;
-import dev.anachron.spi.Request;
-import dev.anachron.spi.Response;
-import dev.anachron.check.invariant.Roles;
-import dev.anachron.spi.Routed;
-import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Set;
-import dev.anachron.base.SimTime;
-import dev.anachron.trace.TraceEvent;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Follows what a client asked for during a stretch of time. A path goes from a message to those that its handler sends. A
  * node that keeps somebody waiting may act later and for several at once, so from then on all of its messages are followed.
@@ -76,7 +77,8 @@ final class RequestPaths {
         this.askedNanos = fromNanos;
         this.messages = new MessageEnds(story, toNanos);
         this.load = new Load(story.timeline(), fromNanos, toNanos);
-        this.given = new ArrayDeque<>(Reasons.between(story.trace(), fromNanos, toNanos - (toNanos - fromNanos) / OutageStory.FEW));
+        this.given = new ArrayDeque<>(Reasons.between(
+                story.trace(), fromNanos, toNanos - (toNanos - fromNanos) / OutageStory.FEW));
         if (client != null) {
             waiting.add(client);
         }
@@ -108,7 +110,8 @@ final class RequestPaths {
                 .sum();
         return client == null || 2 * silentNanos <= toNanos - fromNanos
                 ? Optional.empty()
-                : Optional.of(new Path.Silent(silentSinceNanos, untilNanos, client, 2 * pausedNanos > silentNanos));
+                : Optional.of(new Path.Silent(
+                        silentSinceNanos, untilNanos, client, 2 * pausedNanos > silentNanos));
     }
 
     private void take(TraceEvent event) {
@@ -123,15 +126,21 @@ final class RequestPaths {
             if (sent.from().equals(client)) {
                 asked(sent.atNanos());
             }
-        } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role && Roles.stands(role)) {
+        } else if (event instanceof Noted noted
+                && noted.fact() instanceof Fact.Role role
+                && Roles.stands(role)) {
             waiting.add(noted.node());
         }
     }
 
     private boolean isFollowed(Sent sent) {
         Delivered cause = handled.get(sent.cause());
-        boolean toOtherClient = (sent.message() instanceof Response || sent.message() instanceof Routed) && response(sent) == null;
-        return !toOtherClient && (waiting.contains(sent.from()) || (cause != null && cause.to().equals(sent.from())));
+        boolean toOtherClient =
+                (sent.message() instanceof Response || sent.message() instanceof Routed)
+                        && response(sent) == null;
+        return !toOtherClient
+                && (waiting.contains(sent.from())
+                        || (cause != null && cause.to().equals(sent.from())));
     }
 
     private void handle(Delivered delivered) {
@@ -139,8 +148,12 @@ final class RequestPaths {
         load.reached(delivered.to());
         if (delivered.message() instanceof Request request && request.client().equals(client)) {
             waiting.add(delivered.to());
-            if (delivered.from().equals(client) || !open.containsKey(new Attempt(delivered.from(), request.serial(), request.attempt()))) {
-                open.put(new Attempt(delivered.to(), request.serial(), request.attempt()), delivered);
+            if (delivered.from().equals(client)
+                    || !open.containsKey(
+                            new Attempt(delivered.from(), request.serial(), request.attempt()))) {
+                open.put(
+                        new Attempt(delivered.to(), request.serial(), request.attempt()),
+                        delivered);
             }
         }
     }
@@ -148,9 +161,13 @@ final class RequestPaths {
     /** The answer to the client in a message, also on its way through a router; null if there is none. */
     private @Nullable Response response(Sent sent) {
         if (sent.message() instanceof Routed routed) {
-            return routed.beyond().equals(client) || sent.to().equals(client) ? routed.response() : null;
+            return routed.beyond().equals(client) || sent.to().equals(client)
+                    ? routed.response()
+                    : null;
         }
-        return sent.message() instanceof Response response && sent.to().equals(client) ? response : null;
+        return sent.message() instanceof Response response && sent.to().equals(client)
+                ? response
+                : null;
     }
 
     private void answer(Sent sent) {
@@ -159,8 +176,10 @@ final class RequestPaths {
             return;
         }
         if (response instanceof Response.Done) {
-            open.entrySet().removeIf(request -> request.getKey().serial == response.serial() && request.getKey().attempt == response.attempt()
-                    && sent.atNanos() - request.getValue().atNanos() < LONG_NANOS);
+            open.entrySet()
+                    .removeIf(request -> request.getKey().serial == response.serial()
+                            && request.getKey().attempt == response.attempt()
+                            && sent.atNanos() - request.getValue().atNanos() < LONG_NANOS);
             return;
         }
         open.remove(new Attempt(sent.from(), response.serial(), response.attempt()));
@@ -169,8 +188,15 @@ final class RequestPaths {
         }
         putOff.merge(
                 gist(response),
-                new Path.PutOff(sent.atNanos(), sent.atNanos(), List.of(sent.from()), client, 1, response),
-                (one, later) -> new Path.PutOff(one.atNanos(), later.atNanos(), MessageEnds.union(one.nodes(), later.nodes()), one.client(), one.count() + 1, one.answer()));
+                new Path.PutOff(
+                        sent.atNanos(), sent.atNanos(), List.of(sent.from()), client, 1, response),
+                (one, later) -> new Path.PutOff(
+                        one.atNanos(),
+                        later.atNanos(),
+                        MessageEnds.union(one.nodes(), later.nodes()),
+                        one.client(),
+                        one.count() + 1,
+                        one.answer()));
     }
 
     /** What equal answers to different requests have in common. */
@@ -178,7 +204,9 @@ final class RequestPaths {
         if (response instanceof Response.Redirect redirect) {
             return List.of(response.type(), Optional.ofNullable(redirect.leader()));
         }
-        Described why = response instanceof Response.Busy busy ? busy.why() : response instanceof Response.Refused refused ? refused.why() : null;
+        Described why = response instanceof Response.Busy busy
+                ? busy.why()
+                : response instanceof Response.Refused refused ? refused.why() : null;
         return List.of(response.type(), why == null ? "" : why.text());
     }
 
@@ -191,9 +219,16 @@ final class RequestPaths {
             boolean waits = reason.kind() == Reason.Kind.WAITS;
             boolean ofClient = reason.party().equals(client);
             boolean inShard = story.part.shard().nodes().contains(reason.node());
-            if (waits && ofClient && open.keySet().stream().anyMatch(attempt -> attempt.node.equals(reason.node()))) {
+            if (waits
+                    && ofClient
+                    && open.keySet().stream()
+                            .anyMatch(attempt -> attempt.node.equals(reason.node()))) {
                 awaited.put(reason.node(), reason.why());
-            } else if (ofClient || (own && inShard) || (cause != null && cause.from().equals(reason.party()) && !(cause.message() instanceof Request))) {
+            } else if (ofClient
+                    || (own && inShard)
+                    || (cause != null
+                            && cause.from().equals(reason.party())
+                            && !(cause.message() instanceof Request))) {
                 reasons.add(reason, cause == null || own ? "" : cause.message().type());
                 if (waits) {
                     waiting.add(reason.node());
@@ -204,7 +239,9 @@ final class RequestPaths {
 
     /** The most frequent first. */
     List<Path.PutOff> putOff() {
-        return putOff.values().stream().sorted(Comparator.comparingLong(answers -> -answers.count())).toList();
+        return putOff.values().stream()
+                .sorted(Comparator.comparingLong(answers -> -answers.count()))
+                .toList();
     }
 
     /** The most frequent first. */
@@ -214,9 +251,23 @@ final class RequestPaths {
             String what = awaited.getOrDefault(attempt.node, "");
             alike.merge(
                     what,
-                    new Path.Unanswered(request.atNanos(), request.atNanos(), List.of(attempt.node), Objects.requireNonNull(client), 1, what),
-                    (one, later) -> new Path.Unanswered(one.atNanos(), later.atNanos(), MessageEnds.union(one.nodes(), later.nodes()), one.client(), one.count() + 1, what));
+                    new Path.Unanswered(
+                            request.atNanos(),
+                            request.atNanos(),
+                            List.of(attempt.node),
+                            Objects.requireNonNull(client),
+                            1,
+                            what),
+                    (one, later) -> new Path.Unanswered(
+                            one.atNanos(),
+                            later.atNanos(),
+                            MessageEnds.union(one.nodes(), later.nodes()),
+                            one.client(),
+                            one.count() + 1,
+                            what));
         });
-        return alike.values().stream().sorted(Comparator.comparingLong(requests -> -requests.count())).toList();
+        return alike.values().stream()
+                .sorted(Comparator.comparingLong(requests -> -requests.count()))
+                .toList();
     }
 }

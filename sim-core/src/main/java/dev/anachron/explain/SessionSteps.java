@@ -1,22 +1,24 @@
 package dev.anachron.explain;
 
-import java.util.ArrayList;
-import dev.anachron.trace.CausalGraph;
-import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.coordination.Wakings;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
 import java.util.Set;
-import dev.anachron.base.SimTime;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.anachron.check.Verdict;
-import dev.anachron.check.coordination.Wakings;
+
 /** What happened to the clients of a coordination service: sessions, locks and offices, and the changes of which they were told. */
 final class SessionSteps {
     /** The steps that a reader still follows. */
@@ -33,17 +35,25 @@ final class SessionSteps {
             return steps;
         }
         // First, since clients react in the same instant.
-        run.answer(Wakings.OF).forEach(waking -> steps.add(new Step.Woken(waking.atNanos(), waking)));
+        run.answer(Wakings.OF)
+                .forEach(waking -> steps.add(new Step.Woken(waking.atNanos(), waking)));
         Map<String, NodeId> holders = new TreeMap<>();
         Set<Long> over = new TreeSet<>();
         run.trace().of(Noted.class).forEach(noted -> {
             if (noted.fact() instanceof Fact.SessionEnds) {
                 steps.add(new Step.Stated(noted.atNanos(), noted));
-            } else if (noted.fact() instanceof Fact.Lease lease && lease.change() == Fact.Lease.Change.GIVEN) {
+            } else if (noted.fact() instanceof Fact.Lease lease
+                    && lease.change() == Fact.Lease.Change.GIVEN) {
                 boolean expired = over.contains(lease.token());
                 NodeId other = expired ? null : holders.put(lease.lock(), lease.client());
-                steps.add(new Step.Holder(noted.atNanos(), noted, expired, lease.client().equals(other) ? null : other));
-            } else if (noted.fact() instanceof Fact.Lease lease && over.add(lease.token())) { // a server that starts again executes its log again
+                steps.add(new Step.Holder(
+                        noted.atNanos(),
+                        noted,
+                        expired,
+                        lease.client().equals(other) ? null : other));
+            } else if (noted.fact() instanceof Fact.Lease lease
+                    && over.add(
+                            lease.token())) { // a server that starts again executes its log again
                 holders.remove(lease.lock(), lease.client());
                 steps.add(new Step.Stated(noted.atNanos(), noted));
             }
@@ -54,24 +64,37 @@ final class SessionSteps {
 
     /** The last sessions that ended while a client waited, and the changes of which it was told. */
     static List<Claim> between(Dossier run, long fromNanos, long toNanos, NodeId client) {
-        return StoryBuilder.last(of(run).stream()
-                .filter(step -> step.atNanos() >= fromNanos && step.atNanos() <= toNanos)
-                .filter(step -> !(step instanceof Step.Woken woken) || woken.waking().clients().contains(client))
-                .toList(), IN_AN_OUTAGE);
+        return StoryBuilder.last(
+                of(run).stream()
+                        .filter(step -> step.atNanos() >= fromNanos && step.atNanos() <= toNanos)
+                        .filter(step -> !(step instanceof Step.Woken woken)
+                                || woken.waking().clients().contains(client))
+                        .toList(),
+                IN_AN_OUTAGE);
     }
 
     /** The story of a promise of the service that these facts or operations broke. */
     static List<Claim> story(Verdict verdict, List<Noted> facts, StoryBuilder story) {
-        long endNanos = verdict.evidence().stream().mapToLong(Evidence::atNanos).max().orElse(SimTime.LAST);
-        List<Claim> steps = StoryBuilder.last(of(story.part).stream().filter(step -> step.atNanos() <= endNanos).toList(), AT_MOST - facts.size());
+        long endNanos =
+                verdict.evidence().stream().mapToLong(Evidence::atNanos).max().orElse(SimTime.LAST);
+        List<Claim> steps = StoryBuilder.last(
+                of(story.part).stream()
+                        .filter(step -> step.atNanos() <= endNanos)
+                        .toList(),
+                AT_MOST - facts.size());
         steps.forEach(story::add);
         CausalGraph.causes(story.trace().events(), facts).forEach((event, links) -> {
             Noted noted = (Noted) event;
-            if (noted.fact() instanceof Fact.Informed && !links.isEmpty() && links.get(0).input() instanceof Delivered answer) {
+            if (noted.fact() instanceof Fact.Informed
+                    && !links.isEmpty()
+                    && links.get(0).input() instanceof Delivered answer) {
                 story.add(new Step.Informed(noted.atNanos(), noted, answer.from()));
             }
         });
         facts.forEach(story::goBackFrom);
-        return story.end(steps.isEmpty() ? 0 : steps.get(0).atNanos(), endNanos, facts.size() > 1 ? new Conclusion.Broken(endNanos, facts) : null);
+        return story.end(
+                steps.isEmpty() ? 0 : steps.get(0).atNanos(),
+                endNanos,
+                facts.size() > 1 ? new Conclusion.Broken(endNanos, facts) : null);
     }
 }

@@ -1,26 +1,28 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.ClockChanged;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.spi.Fact;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.coordination.Wakings;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.ClockChanged;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** A claim that something happened. */
 public sealed interface Step extends Claim {
     /** A fault struck or healed. */
     record Fault(long atNanos, FaultChanged event) implements Step {}
 
     /** A fault changed processes in the same way at one moment. */
-    record Processes(long atNanos, ProcessChanged.Change change, List<NodeId> nodes, int fault) implements Step {}
+    record Processes(long atNanos, ProcessChanged.Change change, List<NodeId> nodes, int fault)
+            implements Step {}
 
     /** A clock was wrong from the start. */
     record Clock(long atNanos, ClockChanged clock) implements Step {}
@@ -46,14 +48,17 @@ public sealed interface Step extends Claim {
      * @param item the item of a long answer that matters
      * @param sources the replicas that had given its node this version; empty if that asked none
      */
-    record Seen(long atNanos, Operation operation, @Nullable Value item, List<NodeId> sources) implements Step, OfOperation {}
+    record Seen(long atNanos, Operation operation, @Nullable Value item, List<NodeId> sources)
+            implements Step, OfOperation {}
 
     /**
      * A client sent an operation.
      *
      * @param server null if others passed it on
      */
-    record Asked(long atNanos, Operation operation, @Nullable NodeId server) implements Step, OfOperation {}
+    record Asked(
+            long atNanos, Operation operation, @Nullable NodeId server)
+            implements Step, OfOperation {}
 
     /**
      * A node answered.
@@ -61,22 +66,31 @@ public sealed interface Step extends Claim {
      * @param served how, by its own account
      * @param entry of its log that the answer came from; {@link Version#NONE} in a store without a log
      */
-    record Answered(long atNanos, Operation operation, NodeId server, Fact.@Nullable Served served, Version entry, @Nullable Value item)
+    record Answered(
+            long atNanos,
+            Operation operation,
+            NodeId server,
+            Fact.@Nullable Served served,
+            Version entry,
+            @Nullable Value item)
             implements Step, OfOperation {}
 
     /** A read demanded a place in the log of another shard, which its client had from an earlier operation. */
-    record ForeignMarker(long atNanos, Operation operation, Version demanded, Operation source, Shards shards)
+    record ForeignMarker(
+            long atNanos, Operation operation, Version demanded, Operation source, Shards shards)
             implements Step, OfOperation {}
 
     /** A write took effect after one that had begun later. */
-    record Belated(long atNanos, Operation operation, Operation newer) implements Step, OfOperation {}
+    record Belated(long atNanos, Operation operation, Operation newer)
+            implements Step, OfOperation {}
 
     /**
      * The holder of a lock sent a write.
      *
      * @param lost how it had lost the lock before; null if it still had it
      */
-    record SentUnderLock(long atNanos, Operation operation, @Nullable Noted lost) implements Step, OfOperation {}
+    record SentUnderLock(
+            long atNanos, Operation operation, @Nullable Noted lost) implements Step, OfOperation {}
 
     /** A storage took the write of a lock's holder. */
     record Taken(long atNanos, Noted noted, NodeId client) implements Step {}
@@ -86,7 +100,11 @@ public sealed interface Step extends Claim {
      *
      * @param newer the write with a newer token that it had taken before
      */
-    record TakenLate(long atNanos, Operation operation, Noted noted, @Nullable Noted newer) implements Step, OfOperation {}
+    record TakenLate(
+            long atNanos,
+            Operation operation,
+            Noted noted,
+            @Nullable Noted newer) implements Step, OfOperation {}
 
     /**
      * A client of a coordination service got a lock or an office.
@@ -94,7 +112,11 @@ public sealed interface Step extends Claim {
      * @param expired whether its session was over already
      * @param other the client whose node was still there
      */
-    record Holder(long atNanos, Noted noted, boolean expired, @Nullable NodeId other) implements Step {}
+    record Holder(
+            long atNanos,
+            Noted noted,
+            boolean expired,
+            @Nullable NodeId other) implements Step {}
 
     /** Clients of a coordination service were told of a change. */
     record Woken(long atNanos, Wakings.Waking waking) implements Step {}
@@ -103,5 +125,6 @@ public sealed interface Step extends Claim {
     record Informed(long atNanos, Noted noted, NodeId server) implements Step {}
 
     /** A transaction took a step. */
-    record Progress(long atNanos, Operation operation, int number, Noted noted) implements Step, OfOperation {}
+    record Progress(long atNanos, Operation operation, int number, Noted noted)
+            implements Step, OfOperation {}
 }

@@ -1,34 +1,35 @@
 package dev.anachron.explain;
 
-import java.util.TreeSet;
-import java.util.ArrayList;
-import dev.anachron.trace.CausalGraph;
-import dev.anachron.trace.TraceEvent.ClockChanged;
-import dev.anachron.trace.ClusterTimeline;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.trace.Disturbance;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Search;
 import dev.anachron.check.Dossier;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.CausalGraph.Link;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.ClockChanged;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.base.Search;
-import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Set;
-import dev.anachron.trace.Span;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Collects the steps of a story, and ends every story in the same way: it goes back from the decisive events along their
  * causes, adds the faults that the violation needs, and puts all in the order of time.
@@ -82,9 +83,15 @@ final class StoryBuilder {
     /** The first moment at which all faults of a way had struck; 0 if the ways are not known. */
     long enoughNanos() {
         Map<Integer, Long> struck = new TreeMap<>();
-        timeline().faults().forEach(strike -> struck.putIfAbsent(causes.planned().applyAsInt(strike.began()), strike.fromNanos()));
+        timeline()
+                .faults()
+                .forEach(strike -> struck.putIfAbsent(
+                        causes.planned().applyAsInt(strike.began()), strike.fromNanos()));
         return causes.ways().stream()
-                .mapToLong(way -> way.faults().stream().mapToLong(fault -> struck.getOrDefault(fault, 0L)).max().orElse(0))
+                .mapToLong(way -> way.faults().stream()
+                        .mapToLong(fault -> struck.getOrDefault(fault, 0L))
+                        .max()
+                        .orElse(0))
                 .min()
                 .orElse(0);
     }
@@ -92,7 +99,11 @@ final class StoryBuilder {
     /** The strike with this number; null for none. */
     @Nullable
     FaultChanged strike(int fault) {
-        return timeline().faults().stream().map(Span::began).filter(strike -> strike.fault() == fault).findFirst().orElse(null);
+        return timeline().faults().stream()
+                .map(Span::began)
+                .filter(strike -> strike.fault() == fault)
+                .findFirst()
+                .orElse(null);
     }
 
     /**
@@ -117,14 +128,22 @@ final class StoryBuilder {
         if (claim instanceof Step.Fault || claim instanceof Step.Clock) {
             return 0;
         }
-        return claim instanceof Step.Processes ? 1 : claim instanceof Step.Disturbed || claim instanceof Step.Outdated ? 2 : 3;
+        return claim instanceof Step.Processes
+                ? 1
+                : claim instanceof Step.Disturbed || claim instanceof Step.Outdated ? 2 : 3;
     }
 
     private void addDisturbedCauses() {
         Set<Claim> found = new LinkedHashSet<>();
         for (List<Link> links : CausalGraph.causes(trace().events(), decisive).values()) {
-            Optional<Claim> outdated = links.stream().limit(1).flatMap(link -> outdated(link).stream()).findFirst();
-            outdated.or(() -> links.stream().limit(NEAR_CAUSES).flatMap(link -> disturbed(link).stream()).findFirst())
+            Optional<Claim> outdated = links.stream()
+                    .limit(1)
+                    .flatMap(link -> outdated(link).stream())
+                    .findFirst();
+            outdated.or(() -> links.stream()
+                            .limit(NEAR_CAUSES)
+                            .flatMap(link -> disturbed(link).stream())
+                            .findFirst())
                     .ifPresent(found::add);
         }
         found.stream().limit(DISTURBED_AT_MOST).forEach(this::add);
@@ -151,18 +170,27 @@ final class StoryBuilder {
         }
         Disturbance disturbance = message.disturbance();
         Span<ProcessChanged> stop = timeline().stop(message.to(), message.arrivedNanos());
-        FaultChanged fault = strike(disturbance != null ? disturbance.fault() : stop != null ? stop.began().fault() : TraceEvent.NO_FAULT);
+        FaultChanged fault = strike(
+                disturbance != null
+                        ? disturbance.fault()
+                        : stop != null ? stop.began().fault() : TraceEvent.NO_FAULT);
         return fault != null && causes.needs(fault)
                 ? Optional.of(new Step.Disturbed(message.atNanos(), message, sent.atNanos()))
                 : Optional.empty();
     }
 
     private void addFaults(long sinceNanos, long untilNanos) {
-        ways(sinceNanos, untilNanos).stream().flatMap(way -> way.clocks().stream()).forEach(this::addClock);
+        ways(sinceNanos, untilNanos).stream()
+                .flatMap(way -> way.clocks().stream())
+                .forEach(this::addClock);
         strikes(sinceNanos, untilNanos).stream()
-                .collect(Collectors.groupingBy(strike -> causes.planned().applyAsInt(strike.began()), TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        strike -> causes.planned().applyAsInt(strike.began()),
+                        TreeMap::new,
+                        Collectors.toList()))
                 .values()
-                .forEach(strikes -> last(strikes, STRIKES_AT_MOST).forEach(strike -> addFault(strike, untilNanos)));
+                .forEach(strikes -> last(strikes, STRIKES_AT_MOST)
+                        .forEach(strike -> addFault(strike, untilNanos)));
     }
 
     /** The strikes that belong to a story about this time. If the causes are not known, those are all that lasted into it. */
@@ -178,11 +206,20 @@ final class StoryBuilder {
 
     /** Of several ways, a story is about those that had struck completely, and best about those that still acted. */
     private List<Causes.Way> ways(long sinceNanos, long untilNanos) {
-        List<Span<FaultChanged>> before = timeline().faults().stream().filter(strike -> strike.fromNanos() <= untilNanos).toList();
-        Set<Integer> struck = before.stream().map(strike -> causes.planned().applyAsInt(strike.began())).collect(Collectors.toCollection(TreeSet::new));
-        List<Causes.Way> whole = causes.ways().stream().filter(way -> struck.containsAll(way.faults())).toList();
+        List<Span<FaultChanged>> before = timeline().faults().stream()
+                .filter(strike -> strike.fromNanos() <= untilNanos)
+                .toList();
+        Set<Integer> struck = before.stream()
+                .map(strike -> causes.planned().applyAsInt(strike.began()))
+                .collect(Collectors.toCollection(TreeSet::new));
+        List<Causes.Way> whole = causes.ways().stream()
+                .filter(way -> struck.containsAll(way.faults()))
+                .toList();
         List<Causes.Way> acting = whole.stream()
-                .filter(way -> way.faults().isEmpty() || before.stream().anyMatch(strike -> causes.has(way, strike.began()) && lasts(strike, sinceNanos)))
+                .filter(way -> way.faults().isEmpty()
+                        || before.stream()
+                                .anyMatch(strike -> causes.has(way, strike.began())
+                                        && lasts(strike, sinceNanos)))
                 .toList();
         return !acting.isEmpty() ? acting : whole.isEmpty() ? causes.ways() : whole;
     }
@@ -192,23 +229,35 @@ final class StoryBuilder {
     }
 
     private void addClock(NodeId node) {
-        trace().of(ClockChanged.class).filter(clock -> clock.node().equals(node)).findFirst()
+        trace().of(ClockChanged.class)
+                .filter(clock -> clock.node().equals(node))
+                .findFirst()
                 .ifPresent(clock -> add(new Step.Clock(clock.atNanos(), clock)));
     }
 
     /** A fault without sentences of its own is told by what it did to processes. */
     private void addFault(Span<FaultChanged> strike, long untilNanos) {
         boolean began = addSentence(strike.began());
-        if (strike.toNanos() <= untilNanos && strike.ended() instanceof FaultChanged end && addSentence(end)) {
+        if (strike.toNanos() <= untilNanos
+                && strike.ended() instanceof FaultChanged end
+                && addSentence(end)) {
             return;
         }
         Map<List<Object>, List<ProcessChanged>> together = trace().of(ProcessChanged.class)
-                .filter(change -> change.fault() == strike.began().fault() && change.atNanos() <= untilNanos)
+                .filter(change ->
+                        change.fault() == strike.began().fault() && change.atNanos() <= untilNanos)
                 .filter(change -> !began || change.change() != ProcessChanged.Change.CRASHED)
-                .collect(Collectors.groupingBy(change -> List.of(change.atNanos(), change.change()), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        change -> List.of(change.atNanos(), change.change()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
         for (List<ProcessChanged> changes : last(List.copyOf(together.values()), CHANGES_AT_MOST)) {
             ProcessChanged first = changes.get(0);
-            add(new Step.Processes(first.atNanos(), first.change(), changes.stream().map(ProcessChanged::node).toList(), first.fault()));
+            add(new Step.Processes(
+                    first.atNanos(),
+                    first.change(),
+                    changes.stream().map(ProcessChanged::node).toList(),
+                    first.fault()));
         }
     }
 

@@ -1,24 +1,25 @@
 package dev.anachron.explain;
 
-import java.util.Collections;
-import java.util.stream.Collectors;
 import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.order.WriteOrder;
+import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
-import dev.anachron.trace.ReplicaState;
 import java.util.Set;
-import dev.anachron.trace.TraceEvent;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.anachron.base.Version;
-import dev.anachron.check.order.WriteOrder;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /** In a store without a leader, a node has a change if one of its versions includes it or overwrote it. */
 final class VersionPresence implements Copies.Presence {
     private final Change change;
@@ -46,9 +47,11 @@ final class VersionPresence implements Copies.Presence {
         this.change = change;
         this.order = WriteOrder.of(part);
         Operation told = change.operation();
-        this.made = part.trace().of(Noted.class)
+        this.made = part.trace()
+                .of(Noted.class)
                 .takeWhile(noted -> told == null || noted.atNanos() <= told.returnedNanos())
-                .filter(noted -> noted.fact() instanceof Fact.Written written && written.version().equals(change.version()))
+                .filter(noted -> noted.fact() instanceof Fact.Written written
+                        && written.version().equals(change.version()))
                 .reduce((one, later) -> told == null ? one : later)
                 .orElse(null);
     }
@@ -60,25 +63,39 @@ final class VersionPresence implements Copies.Presence {
 
     /** Whether replicas merge it into what they have, so that no later version drops it. */
     private boolean merges() {
-        return made != null && made.fact() instanceof Fact.Written written && written.madeOf() == null && !replaces(written);
+        return made != null
+                && made.fact() instanceof Fact.Written written
+                && written.madeOf() == null
+                && !replaces(written);
     }
 
     private static boolean replaces(Fact.Written written) {
         Command command = written.command();
-        return command instanceof Command.Write || command instanceof Command.Delete || command.conditional();
+        return command instanceof Command.Write
+                || command instanceof Command.Delete
+                || command.conditional();
     }
 
     @Override
     public void take(Noted noted, ReplicaState state, boolean had) {
         states.put(noted.node(), state);
-        if (noted.fact() instanceof Fact.Written written && written.command().key().equals(key())) {
+        if (noted.fact() instanceof Fact.Written written
+                && written.command().key().equals(key())) {
             take(written, noted.equals(made));
-        } else if (noted.fact() instanceof Fact.Stored stored && state.versions(key()).contains(stored.version())) {
+        } else if (noted.fact() instanceof Fact.Stored stored
+                && state.versions(key()).contains(stored.version())) {
             Version version = stored.version();
             if (had && merges() && noted.cause() != TraceEvent.NO_INPUT) {
                 merged.computeIfAbsent(noted.node(), unused -> new TreeSet<>()).add(version);
-            } else if (!including.isEmpty() && !has(state) && order.precedes(version, change.version())) {
-                older.put(noted, states.values().stream().filter(other -> other.keepsHint(version)).map(ReplicaState::node).collect(Collectors.toCollection(TreeSet::new)));
+            } else if (!including.isEmpty()
+                    && !has(state)
+                    && order.precedes(version, change.version())) {
+                older.put(
+                        noted,
+                        states.values().stream()
+                                .filter(other -> other.keepsHint(version))
+                                .map(ReplicaState::node)
+                                .collect(Collectors.toCollection(TreeSet::new)));
             }
             if (including.contains(version)) {
                 held.put(noted.node(), version);
@@ -108,7 +125,8 @@ final class VersionPresence implements Copies.Presence {
     /** Whether a node has the change itself, or a version that includes it. */
     boolean includes(ReplicaState state) {
         Set<Version> own = merged.getOrDefault(state.node(), Collections.emptySortedSet());
-        return state.versions(key()).stream().anyMatch(version -> including.contains(version) || own.contains(version));
+        return state.versions(key()).stream()
+                .anyMatch(version -> including.contains(version) || own.contains(version));
     }
 
     /** Whether a version includes the change or overwrote it. */
@@ -131,7 +149,10 @@ final class VersionPresence implements Copies.Presence {
     @Override
     public Copy loss(Change lost, Noted noted) {
         Fact.Written before = writes.get(held.getOrDefault(noted.node(), change.version()));
-        Fact.Written by = noted.fact() instanceof Fact.Stored stored && stored.holding() == Fact.Stored.Holding.TAKEN ? writes.get(stored.version()) : null;
+        Fact.Written by = noted.fact() instanceof Fact.Stored stored
+                        && stored.holding() == Fact.Stored.Holding.TAKEN
+                ? writes.get(stored.version())
+                : null;
         return before == null || by == null
                 ? Copies.Presence.super.loss(lost, noted)
                 : new Copy.Replaced(noted.atNanos(), lost, List.of(noted.node()), before, by);

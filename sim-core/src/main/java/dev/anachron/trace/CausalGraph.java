@@ -1,18 +1,19 @@
 package dev.anachron.trace;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.stream.Collectors;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Input;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.trace.TraceEvent.Sent;
 import java.util.SortedMap;
-import dev.anachron.trace.TraceEvent.TimerFired;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /** Goes back from events along their causes: the input that was handled, the send behind it, the input behind that. */
 public final class CausalGraph {
     /** A trace may be too long for memory, so causes that lie further back than this many inputs or messages are not found. */
@@ -33,11 +34,13 @@ public final class CausalGraph {
     private CausalGraph() {}
 
     /** For each of these events its last few causes, the nearest first. The trace is read once. */
-    public static Map<TraceEvent, List<Link>> causes(Events events, Collection<? extends TraceEvent> effects) {
+    public static Map<TraceEvent, List<Link>> causes(
+            Events events, Collection<? extends TraceEvent> effects) {
         Map<TraceEvent, List<Link>> causes = new LinkedHashMap<>();
         effects.forEach(effect -> causes.put(effect, List.of()));
         SortedMap<Long, List<TraceEvent>> wanted = effects.stream()
-                .collect(Collectors.groupingBy(TraceEvent::atNanos, TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        TraceEvent::atNanos, TreeMap::new, Collectors.toList()));
         CausalGraph graph = new CausalGraph();
         for (TraceEvent event : events) {
             if (wanted.isEmpty() || event.atNanos() > wanted.lastKey()) {

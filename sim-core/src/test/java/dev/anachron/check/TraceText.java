@@ -1,6 +1,5 @@
 package dev.anachron.check;
 
-import java.util.ArrayList;
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -20,6 +19,7 @@ import dev.anachron.trace.TraceEvent.Invoked;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -68,9 +68,20 @@ public final class TraceText {
         Delivered last = null;
         for (TraceEvent event : events) {
             if (event instanceof Delivered one) {
-                last = new Delivered(one.atNanos(), one.arrivedNanos(), one.id(), one.from(), one.to(), one.message(), linked.size(), null);
+                last = new Delivered(
+                        one.atNanos(),
+                        one.arrivedNanos(),
+                        one.id(),
+                        one.from(),
+                        one.to(),
+                        one.message(),
+                        linked.size(),
+                        null);
                 linked.add(last);
-            } else if (event instanceof Noted noted && last != null && last.atNanos() == noted.atNanos() && last.to().equals(noted.node())) {
+            } else if (event instanceof Noted noted
+                    && last != null
+                    && last.atNanos() == noted.atNanos()
+                    && last.to().equals(noted.node())) {
                 linked.add(new Noted(noted.atNanos(), noted.node(), noted.fact(), last.number()));
             } else {
                 linked.add(event);

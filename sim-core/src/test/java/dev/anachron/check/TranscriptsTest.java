@@ -1,7 +1,7 @@
 package dev.anachron.check;
 
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.lattice.Court;
+import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.explain.Stories;
@@ -108,14 +108,17 @@ class TranscriptsTest {
                         || (story.traced()
                                 && checker.judge(new Dossier(history, trace)).tested()))
                 .toList();
-        Map<String, Verdict> together = Court.judge(checkers, new Dossier(history, trace));
+        Map<String, Verdict> together = CheckerRunner.judge(checkers, new Dossier(history, trace));
         Map<String, String> names = new LinkedHashMap<>();
         for (Checker checker : checkers) {
             Verdict verdict = checker.judge(new Dossier(history, trace));
             name(checker.name(), found(checker.name(), verdict, story), names);
             Verdict closed = together.getOrDefault(checker.name(), verdict);
             if (!closed.equals(verdict)) {
-                name(checker.name() + " (with the others)", found(checker.name(), closed, story), names);
+                name(
+                        checker.name() + " (with the others)",
+                        found(checker.name(), closed, story),
+                        names);
             }
         }
         names.forEach((found, all) -> page.append("> " + all + ": " + found));

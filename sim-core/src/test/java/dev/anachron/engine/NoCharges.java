@@ -1,7 +1,7 @@
 package dev.anachron.engine;
 
 /** For parts that no fault touches: there is no fault to charge. */
-final class NoCharges implements Charges {
+final class NoCharges implements FaultCounters {
     @Override
     public void count(int fault, String effect) {
         throw new AssertionError(effect + " of fault " + fault);

@@ -1,12 +1,12 @@
 package dev.anachron.explain;
 
-import dev.anachron.check.measure.EmptyReads;
-import dev.anachron.check.Verdict.Evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Dossier;
 import dev.anachron.check.HistoryText;
 import dev.anachron.check.TraceText;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.measure.EmptyReads;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -44,8 +44,12 @@ class EmptyReadStoryTest {
 
     private static String story(String history) {
         Dossier run = new Dossier(HistoryText.parse(history), TraceText.parse(""));
-        return new Narrator(run).sentences(EmptyReadStory.of(new EmptyReads().errors(run), new StoryBuilder(run, Causes.UNKNOWN))).stream()
-                .map(Evidence::text)
-                .collect(Collectors.joining("\n", "", "\n"));
+        return new Narrator(run)
+                        .sentences(EmptyReadStory.of(
+                                new EmptyReads().errors(run),
+                                new StoryBuilder(run, Causes.UNKNOWN)))
+                        .stream()
+                        .map(Evidence::text)
+                        .collect(Collectors.joining("\n", "", "\n"));
     }
 }

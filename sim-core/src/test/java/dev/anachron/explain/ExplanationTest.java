@@ -1,6 +1,5 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.FaultType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.NodeId;
@@ -20,6 +19,7 @@ import dev.anachron.check.lock.TokenOrder;
 import dev.anachron.check.session.MonotonicReads;
 import dev.anachron.history.History;
 import dev.anachron.trace.FaultDescription;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.List;
@@ -71,8 +71,8 @@ class ExplanationTest {
     @CsvSource({"true, true, true", "false, true, false", "true, false, false"})
     void aLieOutlivesItsFault(boolean lies, boolean effective, boolean told) {
         History history = HistoryText.parse("c1 read y → 8 [5631,5640] v110@1 from n3");
-        FaultDescription description = new FaultDescription(
-                FaultType.OTHER, List.of(new NodeId("n1")), "n1 lied.", lies);
+        FaultDescription description =
+                new FaultDescription(FaultType.OTHER, List.of(new NodeId("n1")), "n1 lied.", lies);
         Trace trace = new Trace(
                 List.of(
                         new FaultChanged(SimTime.seconds(2), 0, true, "lies", description),
@@ -172,7 +172,6 @@ class ExplanationTest {
                         So c1 went back in time: after 5 it read the older likes = 4.
                         """);
     }
-
 
     @Test
     void tellsOfTheWriteThatTheVerdictNames() {

@@ -1,11 +1,11 @@
 package dev.anachron.explain;
 
-import dev.anachron.check.TraceText;
-import dev.anachron.check.Dossier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
 import dev.anachron.check.HistoryText;
+import dev.anachron.check.TraceText;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.List;
@@ -27,6 +27,7 @@ class MissedChangeTest {
     }
 
     private static Value item(List<Operation> reads, History history) {
-        return MissedChange.of(reads.get(1), reads, new Dossier(history, TraceText.parse(""))).item();
+        return MissedChange.of(reads.get(1), reads, new Dossier(history, TraceText.parse("")))
+                .item();
     }
 }

@@ -1,12 +1,12 @@
 package dev.anachron.explain;
 
-import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Dossier;
 import dev.anachron.check.HistoryText;
 import dev.anachron.check.TraceText;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,13 +1,13 @@
 package dev.anachron.explain;
 
-import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.Waits;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.protocol.multiprimary.MultiPrimaryProtocol;
@@ -99,7 +99,10 @@ class OutageTranscriptsTest {
         Map<String, String> subjects = new LinkedHashMap<>();
         for (String subject : SUBJECTS) {
             if (Waits.hasStory(subject, dossier)) {
-                add(subject, Stories.of(subject, Verdict.invalid("", List.of()), dossier, causes), subjects);
+                add(
+                        subject,
+                        Stories.of(subject, Verdict.invalid("", List.of()), dossier, causes),
+                        subjects);
             }
         }
         for (Checker checker : Checkers.ALL) {
@@ -114,7 +117,9 @@ class OutageTranscriptsTest {
 
     /** Subjects with the same story share it. */
     private static void add(String subject, List<Evidence> steps, Map<String, String> subjects) {
-        String story = steps.stream().map(step -> "  " + SimTime.text(step.atNanos()) + "  " + step.text() + "\n").collect(Collectors.joining());
+        String story = steps.stream()
+                .map(step -> "  " + SimTime.text(step.atNanos()) + "  " + step.text() + "\n")
+                .collect(Collectors.joining());
         if (!story.isEmpty()) {
             subjects.merge(story, subject, (one, other) -> one + ", " + other);
         }

@@ -1,7 +1,5 @@
 package dev.anachron.explain;
 
-import dev.anachron.check.TraceText;
-import dev.anachron.check.Checkers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Description;
@@ -9,7 +7,9 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.History;
@@ -79,13 +79,19 @@ class SessionStepsTest {
                 .map(event -> Evidence.of((Noted) event))
                 .toList();
 
-        assertThat(told(Stories.of(Checkers.COORDINATION.get(0).name(), Verdict.invalid("older", answers), run())))
+        assertThat(told(Stories.of(
+                        Checkers.COORDINATION.get(0).name(),
+                        Verdict.invalid("older", answers),
+                        run())))
                 .containsExactly(
                         "5 c2 was told that /election/c1-0 had changed.",
                         "10 zk1 answered c1 from the state after entry 7.",
                         "20 zk2 answered c1 from the state after entry 6.",
                         "20 So c1 saw an older state than before.");
-        assertThat(told(Stories.of(Checkers.COORDINATION.get(0).name(), Verdict.invalid("wrong", answers.subList(0, 1)), run())))
+        assertThat(told(Stories.of(
+                        Checkers.COORDINATION.get(0).name(),
+                        Verdict.invalid("wrong", answers.subList(0, 1)),
+                        run())))
                 .containsExactly(
                         "5 c2 was told that /election/c1-0 had changed.",
                         "10 zk1 answered c1 from the state after entry 7.");
@@ -115,7 +121,8 @@ class SessionStepsTest {
     }
 
     private Dossier run() {
-        return new Dossier(new History(List.of()), new Trace(TraceText.withCauses(events), "0".repeat(64)));
+        return new Dossier(
+                new History(List.of()), new Trace(TraceText.withCauses(events), "0".repeat(64)));
     }
 
     private static List<String> told(List<Evidence> steps) {

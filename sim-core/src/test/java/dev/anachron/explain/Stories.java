@@ -1,9 +1,11 @@
 package dev.anachron.explain;
 
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Verdict.Evidence;
-import java.util.List;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
+
+import java.util.List;
+
 /** Stories in words, for tests that make no other runs. */
 public final class Stories {
     private Stories() {}
@@ -14,6 +16,9 @@ public final class Stories {
     }
 
     static List<Evidence> of(String subject, Verdict verdict, Dossier run, Causes causes) {
-        return new Narrator(run).sentences(Explanation.of(subject, verdict, run, causes).stream().filter(claim -> !(claim instanceof Conclusion.Cause)).toList());
+        return new Narrator(run)
+                .sentences(Explanation.of(subject, verdict, run, causes).stream()
+                        .filter(claim -> !(claim instanceof Conclusion.Cause))
+                        .toList());
     }
 }

@@ -1,4 +1,4 @@
-// What happened, as the page holds it: dev.anachron.film.Film, unpacked.
+// What happened, as the page holds it: dev.anachron.player.Film, unpacked.
 (function () {
   'use strict';
 

@@ -1,4 +1,4 @@
-// What the nodes were like: dev.anachron.film.Interior, made fit to be asked about any moment.
+// What the nodes were like: dev.anachron.player.NodeStates, made fit to be asked about any moment.
 (function () {
   'use strict';
 

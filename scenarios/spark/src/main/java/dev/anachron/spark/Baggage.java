@@ -1,6 +1,6 @@
 package dev.anachron.spark;
 
-import dev.anachron.run.sweep.Errand;
+import dev.anachron.run.sweep.SweepJob;
 import dev.anachron.run.sweep.Trials;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 final class Baggage implements Serializable {
     private static final long serialVersionUID = 1L;
 
-    private final Errand errand;
+    private final SweepJob errand;
     private transient @Nullable Trials trials;
 
-    Baggage(Errand errand) {
+    Baggage(SweepJob errand) {
         this.errand = errand;
     }
 

@@ -2,7 +2,7 @@ package dev.anachron.spark;
 
 import dev.anachron.run.sweep.Engine.Crew;
 import dev.anachron.run.sweep.EngineException;
-import dev.anachron.run.sweep.Errand;
+import dev.anachron.run.sweep.SweepJob;
 import dev.anachron.run.sweep.Task;
 import dev.anachron.sweep.RunLine.Ending;
 import java.util.List;
@@ -29,7 +29,7 @@ final class Executors implements Crew {
     private final Broadcast<Baggage> baggage;
     private final int jobs;
 
-    Executors(JavaSparkContext spark, Errand errand, @Nullable Integer jobs) {
+    Executors(JavaSparkContext spark, SweepJob errand, @Nullable Integer jobs) {
         this.spark = spark;
         this.baggage = spark.broadcast(new Baggage(errand));
         this.jobs = jobs == null ? BATCHES_A_CORE * cores() : jobs;

@@ -7,17 +7,12 @@ import dev.anachron.report.Blame;
 import dev.anachron.report.Blame.Suspect;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.run.cause.Counterfactual.Answer;
+
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the faults that a violation needs, by repeating the run without some of them.
@@ -26,7 +21,6 @@ public final class Blaming {
     private static final int RUNS_AT_MOST = 400;
 
     private Blaming() {}
-
 
     /** Adds the faults that the main violation needs, if there is a violation. */
     public static Judged of(Judged judged) {
@@ -37,13 +31,20 @@ public final class Blaming {
     public static Judged of(Judged judged, Finding finding) {
         Disturbed disturbed = Disturbed.of(judged);
         Counterfactual question = Counterfactual.of(finding, judged, disturbed);
- MinimalFaultSets sets = new MinimalFaultSets(disturbed.size(), kept -> question.of(disturbed.with(kept)), RUNS_AT_MOST);
- List<BitSet> without = sets.enough.get(0).isEmpty() ? sets.prevented() : sets.preventing();
+        MinimalFaultSets sets = new MinimalFaultSets(
+                disturbed.size(), kept -> question.of(disturbed.with(kept)), RUNS_AT_MOST);
+        List<BitSet> without = sets.enough.get(0).isEmpty() ? sets.prevented() : sets.preventing();
         List<Suspect> suspects = new ArrayList<>();
         disturbed.faults().forEach(fault -> suspects.add(suspect(fault, judged.run())));
         disturbed.clocks().forEach(node -> suspects.add(clock(node, judged.run())));
-        return judged.with(new Blame(finding.checker(), suspects, sets.enough.stream().map(Blaming::list).toList(), without.stream().map(Blaming::list).toList(),
-   without.stream().anyMatch(sets::breaksOtherwiseWithout), sets.runs(), sets.complete));
+        return judged.with(new Blame(
+                finding.checker(),
+                suspects,
+                sets.enough.stream().map(Blaming::list).toList(),
+                without.stream().map(Blaming::list).toList(),
+                without.stream().anyMatch(sets::breaksOtherwiseWithout),
+                sets.runs(),
+                sets.complete));
     }
 
     /** A planned fault, described by its first strike. */
@@ -69,20 +70,6 @@ public final class Blaming {
                         List.of(node),
                         Collections.emptySortedMap()));
     }
-
-
-
-
-
-
-
-
-
-
-
-
-
-
 
     private static List<Integer> list(BitSet set) {
         return set.stream().boxed().toList();

@@ -9,7 +9,7 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.run.cause.Returned.Place;
+import dev.anachron.run.cause.ForcedDeliveries.Place;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.ScriptStep;
@@ -84,7 +84,7 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
                     .setup();
             List<PlannedFault> faults = new ArrayList<>(setup.faults());
             if (spares()) {
-                faults.add(new PlannedFault(0, SimTime.NEVER, Returned.all(through)));
+                faults.add(new PlannedFault(0, SimTime.NEVER, ForcedDeliveries.all(through)));
             }
             return Optional.of(new Setup(
                     setup.durationNanos(),
@@ -117,12 +117,12 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
 
     /** The numbers of the spared messages in the candidate's own run. */
     private String numbers() {
-        Returned.Counter counter = new Returned.Counter();
+        ForcedDeliveries.Counter counter = new ForcedDeliveries.Counter();
         return Simulation.run(setup().orElseThrow(), seed())
                 .trace()
                 .of(Sent.class)
-                .filter(sent ->
-                        Returned.Counter.counts(sent) && through.contains(counter.next(sent)))
+                .filter(sent -> ForcedDeliveries.Counter.counts(sent)
+                        && through.contains(counter.next(sent)))
                 .map(sent -> Long.toString(sent.id()))
                 .collect(Collectors.joining(", ", "[", "]"));
     }

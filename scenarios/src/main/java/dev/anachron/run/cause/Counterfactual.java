@@ -1,23 +1,20 @@
 package dev.anachron.run.cause;
 
-import dev.anachron.history.Operation;
-import dev.anachron.explain.Causes;
-import java.util.stream.Collectors;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.Explanation;
 import dev.anachron.base.SimTime;
-import java.util.stream.Stream;
-import dev.anachron.check.measure.Waits;
-import dev.anachron.explain.Path;
-import java.util.function.Predicate;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.measure.Elections;
+import dev.anachron.check.measure.Waits;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.engine.Simulation.Turn;
 import dev.anachron.engine.SimulationException;
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Explanation;
+import dev.anachron.explain.Path;
+import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
@@ -34,6 +31,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.DoublePredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +76,9 @@ record Counterfactual(
                 Breach.of(finding, run.history()),
                 limit,
                 number -> true,
-                dossier -> true, judged.proof(finding), run.seed(),
+                dossier -> true,
+                judged.proof(finding),
+                run.seed(),
                 events);
     }
 
@@ -152,19 +154,28 @@ record Counterfactual(
         }
         long waitedNanos = Math.min(QUIET_NANOS, Waits.longestNanos(subject, judged.dossier()));
         Set<Object> kinds = kinds(subject, judged.dossier());
-        return new Counterfactual(breach, limit, asBad,
-                run -> Waits.longestNanos(subject, run) >= waitedNanos && (kinds.isEmpty() || !Collections.disjoint(kinds, kinds(subject, run))),
-                proof, seed, events);
+        return new Counterfactual(
+                breach,
+                limit,
+                asBad,
+                run -> Waits.longestNanos(subject, run) >= waitedNanos
+                        && (kinds.isEmpty() || !Collections.disjoint(kinds, kinds(subject, run))),
+                proof,
+                seed,
+                events);
     }
 
     /** What the outages of a run mostly consist of, without parties and times. */
     private static Set<Object> kinds(String subject, Dossier run) {
         return Explanation.of(subject, Verdict.invalid("", List.of()), run, Causes.UNKNOWN).stream()
-                .flatMap(claim -> claim instanceof Conclusion.Outage outage && !outage.seen().isEmpty() ? Stream.of(outage.seen().get(outage.seen().size() - 1)) : Stream.empty())
-                .<Object>map(path -> path instanceof Path.Messages messages ? messages.end() : path.getClass())
+                .flatMap(claim -> claim instanceof Conclusion.Outage outage
+                                && !outage.seen().isEmpty()
+                        ? Stream.of(outage.seen().get(outage.seen().size() - 1))
+                        : Stream.empty())
+                .<Object>map(path ->
+                        path instanceof Path.Messages messages ? messages.end() : path.getClass())
                 .collect(Collectors.toSet());
     }
-
 
     /** The state of the promise in another run. */
     enum Answer {
@@ -218,7 +229,6 @@ record Counterfactual(
         }
     }
 
-    
     private static List<Answer> of(List<Counterfactual> questions, Run run) {
         Map<String, Verdict> verdicts = Judgement.verdicts(
                 questions.stream()
@@ -241,8 +251,11 @@ record Counterfactual(
             return asBad.test(number) && alike.test(dossier) ? Answer.BROKEN : Answer.OTHERWISE;
         }
         Verdict verdict = Objects.requireNonNull(verdicts.get(breach.promise()));
-        boolean same = verdict.status() == Verdict.Status.INVALID && !proof.isEmpty() && run.history().operations().containsAll(proof);
-        if ((same || breach.sameAs(verdict, run.history())) && alike.test(new Dossier(run.history(), run.trace()))) {
+        boolean same = verdict.status() == Verdict.Status.INVALID
+                && !proof.isEmpty()
+                && run.history().operations().containsAll(proof);
+        if ((same || breach.sameAs(verdict, run.history()))
+                && alike.test(new Dossier(run.history(), run.trace()))) {
             return Answer.BROKEN;
         }
         return switch (verdict.status()) {

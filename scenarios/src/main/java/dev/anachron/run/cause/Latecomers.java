@@ -3,7 +3,7 @@ package dev.anachron.run.cause;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.report.Missed;
-import dev.anachron.run.cause.Returned.Place;
+import dev.anachron.run.cause.ForcedDeliveries.Place;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
@@ -52,11 +52,11 @@ final class Latecomers {
 
     private List<Latecomer> find() {
         learnWhatIsUsual();
-        Returned.Counter counter = new Returned.Counter();
+        ForcedDeliveries.Counter counter = new ForcedDeliveries.Counter();
         SortedMap<Long, UnderWay> underWay = new TreeMap<>();
         List<Latecomer> found = new ArrayList<>();
         for (TraceEvent event : run.trace().events()) {
-            if (event instanceof Sent sent && Returned.Counter.counts(sent)) {
+            if (event instanceof Sent sent && ForcedDeliveries.Counter.counts(sent)) {
                 underWay.put(sent.id(), new UnderWay(sent, counter.next(sent)));
             } else if (event instanceof Delivered delivered) {
                 UnderWay gone = underWay.remove(delivered.id());
@@ -106,7 +106,7 @@ final class Latecomers {
         SortedMap<Long, Sent> underWay = new TreeMap<>();
         SortedMap<String, List<Long>> times = new TreeMap<>();
         for (TraceEvent event : run.trace().events()) {
-            if (event instanceof Sent sent && Returned.Counter.counts(sent)) {
+            if (event instanceof Sent sent && ForcedDeliveries.Counter.counts(sent)) {
                 underWay.put(sent.id(), sent);
             } else if (event instanceof Delivered delivered) {
                 Sent sent = underWay.remove(delivered.id());

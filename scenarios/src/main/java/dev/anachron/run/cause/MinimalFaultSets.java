@@ -1,16 +1,16 @@
 package dev.anachron.run.cause;
 
+import dev.anachron.run.cause.Counterfactual.Answer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.function.Function;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import dev.anachron.run.cause.Counterfactual.Answer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the smallest sets of faults that are enough for a violation. A set has the indexes of {@link Disturbed}.
@@ -44,7 +44,9 @@ final class MinimalFaultSets {
         this.run = run;
         askAtFirst();
         @Nullable BitSet left = all();
-        while (left != null && enough.size() < WAYS_AT_MOST && (enough.isEmpty() || answers.size() < runsAtMost)) {
+        while (left != null
+                && enough.size() < WAYS_AT_MOST
+                && (enough.isEmpty() || answers.size() < runsAtMost)) {
             enough.add(smallest(left));
             left = unexplained();
         }
@@ -55,7 +57,9 @@ final class MinimalFaultSets {
     /** Makes the runs that are always needed: one without any fault, and one without each. */
     private void askAtFirst() {
         answers.put(all(), Answer.BROKEN);
-        List<BitSet> questions = Stream.concat(Stream.of(new BitSet()), all().stream().mapToObj(one -> without(all(), one)))
+        List<BitSet> questions = Stream.concat(
+                        Stream.of(new BitSet()),
+                        all().stream().mapToObj(one -> without(all(), one)))
                 .distinct()
                 .filter(set -> !answers.containsKey(set))
                 .toList();

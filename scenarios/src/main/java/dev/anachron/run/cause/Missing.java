@@ -8,8 +8,8 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Missed;
 import dev.anachron.run.cause.Counterfactual.Answer;
+import dev.anachron.run.cause.ForcedDeliveries.Place;
 import dev.anachron.run.cause.Latecomers.Latecomer;
-import dev.anachron.run.cause.Returned.Place;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
 
@@ -149,7 +149,7 @@ public final class Missing {
         SortedMap<Place, Long> places = new TreeMap<>();
         returned.forEach(one -> places.put(one.place(), one.message().usualNanos()));
         List<PlannedFault> faults = new ArrayList<>(setup.faults());
-        faults.add(new PlannedFault(0, SimTime.NEVER, new Returned(places)));
+        faults.add(new PlannedFault(0, SimTime.NEVER, new ForcedDeliveries(places)));
         return counterfactual.of(new Setup(
                 setup.durationNanos(),
                 setup.cluster(),

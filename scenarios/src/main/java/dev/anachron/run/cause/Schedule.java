@@ -2,7 +2,7 @@ package dev.anachron.run.cause;
 
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
-import dev.anachron.run.cause.Returned.Place;
+import dev.anachron.run.cause.ForcedDeliveries.Place;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.Sent;
@@ -56,10 +56,10 @@ final class Schedule {
 
     /** The messages that were not lost. */
     private static SortedSet<Place> through(Candidate candidate) {
-        Returned.Counter counter = new Returned.Counter();
+        ForcedDeliveries.Counter counter = new ForcedDeliveries.Counter();
         SortedMap<Long, Place> places = new TreeMap<>();
         for (TraceEvent event : run(candidate).trace().events()) {
-            if (event instanceof Sent sent && Returned.Counter.counts(sent)) {
+            if (event instanceof Sent sent && ForcedDeliveries.Counter.counts(sent)) {
                 places.put(sent.id(), counter.next(sent));
             } else if (event instanceof Dropped dropped) {
                 places.remove(dropped.id());
@@ -89,7 +89,7 @@ final class Schedule {
         return run(candidate)
                 .trace()
                 .of(Sent.class)
-                .filter(Returned.Counter::counts)
+                .filter(ForcedDeliveries.Counter::counts)
                 .limit(MESSAGES_AT_MOST)
                 .flatMap(sent -> {
                     String kind = "{ at: 0ms, delay: { by: 10ms, type: "

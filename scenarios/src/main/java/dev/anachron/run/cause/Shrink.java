@@ -1,11 +1,10 @@
 package dev.anachron.run.cause;
 
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Narrator;
-import java.util.stream.Stream;
-import dev.anachron.base.NodeId;
-import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
 import dev.anachron.report.Judged;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the smallest scenario with the same kind of violation as a given run. */
 public final class Shrink {
@@ -82,7 +82,7 @@ public final class Shrink {
             frame = frame.without("question"); // it asked about something else
         }
         Setup setup = variant.setup();
- String nodes = setup.cluster().nodes().stream()
+        String nodes = setup.cluster().nodes().stream()
                 .map(NodeId::name)
                 .collect(Collectors.joining(", ", "[", "]"));
         return new Candidate(
@@ -109,9 +109,16 @@ public final class Shrink {
 
     /** The story of a violation in a run with few events. Without a conclusion that explains it, the verdict follows. */
     public static String story(Judged judged, Finding finding) {
-        List<Claim> claims = judged.claims(finding).stream().filter(claim -> !(claim instanceof Conclusion.Cause)).toList();
-        boolean open = claims.stream().noneMatch(claim -> claim instanceof Conclusion && !(claim instanceof Conclusion.Unexplained));
-        return Stream.concat(new Narrator(judged.dossier()).sentences(claims).stream().map(Evidence::text), Stream.of(finding.verdict().reason()).filter(reason -> open))
+        List<Claim> claims = judged.claims(finding).stream()
+                .filter(claim -> !(claim instanceof Conclusion.Cause))
+                .toList();
+        boolean open = claims.stream()
+                .noneMatch(claim ->
+                        claim instanceof Conclusion && !(claim instanceof Conclusion.Unexplained));
+        return Stream.concat(
+                        new Narrator(judged.dossier())
+                                .sentences(claims).stream().map(Evidence::text),
+                        Stream.of(finding.verdict().reason()).filter(reason -> open))
                 .collect(Collectors.joining(" "));
     }
 }

@@ -48,7 +48,7 @@ final class Shrinking {
         String whole = smallest().frame().text("duration");
         shorten();
         parts();
-        Troubles troubles = new Troubles(trying);
+        MessageFaultSearch troubles = new MessageFaultSearch(trying);
         troubles.ofOneKind(whole);
         shorten();
         troubles.sooner();

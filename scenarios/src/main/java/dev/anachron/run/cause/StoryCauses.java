@@ -1,15 +1,16 @@
 package dev.anachron.run.cause;
 
-import java.util.BitSet;
+import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.cause.Counterfactual.Answer;
+
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import dev.anachron.engine.Run;
-import dev.anachron.report.Judged;
-import dev.anachron.report.Judged.Finding;
-import dev.anachron.run.cause.Counterfactual.Answer;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Finds the faults that the violations with stories need, as {@link Blaming} does. All of them share the repeated runs. */
@@ -31,18 +32,31 @@ public final class StoryCauses {
         if (told.isEmpty() || disturbed.size() > DISTURBANCES_AT_MOST || disturbed.size() >= runs) {
             return judged;
         }
-        List<Counterfactual> questions = told.stream().map(finding -> Counterfactual.of(finding, judged, disturbed)).toList();
+        List<Counterfactual> questions = told.stream()
+                .map(finding -> Counterfactual.of(finding, judged, disturbed))
+                .toList();
         Map<BitSet, List<Answer>> answers = new ConcurrentHashMap<>();
         Map<String, Causes> found = new LinkedHashMap<>();
         for (int i = 0; i < told.size(); i++) {
             int question = i;
-            MinimalFaultSets sets = new MinimalFaultSets(disturbed.size(), kept -> {
-                if (!answers.containsKey(kept)) {
-                    answers.put((BitSet) kept.clone(), Counterfactual.of(questions, disturbed.with(kept)));
-                }
-                return Objects.requireNonNull(answers.get(kept)).get(question);
-            }, runs);
-            found.put(told.get(i).checker(), new Causes(sets.enough.stream().map(disturbed::way).toList(), sets.complete, run::hadEffect, run::planned));
+            MinimalFaultSets sets = new MinimalFaultSets(
+                    disturbed.size(),
+                    kept -> {
+                        if (!answers.containsKey(kept)) {
+                            answers.put(
+                                    (BitSet) kept.clone(),
+                                    Counterfactual.of(questions, disturbed.with(kept)));
+                        }
+                        return Objects.requireNonNull(answers.get(kept)).get(question);
+                    },
+                    runs);
+            found.put(
+                    told.get(i).checker(),
+                    new Causes(
+                            sets.enough.stream().map(disturbed::way).toList(),
+                            sets.complete,
+                            run::hadEffect,
+                            run::planned));
         }
         return judged.with(found);
     }

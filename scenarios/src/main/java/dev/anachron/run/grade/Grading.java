@@ -111,7 +111,7 @@ public final class Grading {
     }
 
     private static List<Simulated> runs(Loaded loaded, TraceStores stores) {
-        return WithinReason.of(() -> Runs.simulate(
+        return Watchdog.of(() -> Runs.simulate(
                 loaded.scenario(),
                 (setup, seed) -> Simulation.of(setup, seed)
                         .into(stores.store())

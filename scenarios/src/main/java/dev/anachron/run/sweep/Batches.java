@@ -1,9 +1,9 @@
 package dev.anachron.run.sweep;
 
+import dev.anachron.result.SweepFolder;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.RunLine.Ending;
-import dev.anachron.write.SweepFolder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -3,14 +3,14 @@ package dev.anachron.run.sweep;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.StoredSweep;
+import dev.anachron.result.StoredSweep.Lines;
+import dev.anachron.result.SweepFolder;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.Summary;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.StoredSweep;
-import dev.anachron.write.StoredSweep.Lines;
-import dev.anachron.write.SweepFolder;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

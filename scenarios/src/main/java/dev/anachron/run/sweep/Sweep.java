@@ -1,14 +1,14 @@
 package dev.anachron.run.sweep;
 
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.StoredSweep;
+import dev.anachron.result.SweepFolder;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Paired;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.StoredSweep;
-import dev.anachron.write.SweepFolder;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +47,7 @@ public final class Sweep {
      *
      * @throws EngineException if the crew fails; finished runs are kept
      */
-    public void run(Engine.Crew crew, Enough enough, Watcher watcher)
+    public void run(Engine.Crew crew, StoppingRule enough, Watcher watcher)
             throws CannotWriteException, IOException, InterruptedException {
         count(folder, tallies);
         if (folder.seeds() > 0 && enough.reached(folder.seeds(), tallies)) {

@@ -2,18 +2,18 @@ package dev.anachron.run.sweep;
 
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.SweepView;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
+import dev.anachron.result.JUnitXml;
+import dev.anachron.result.JUnitXml.Outcome;
+import dev.anachron.result.JUnitXml.Suite;
+import dev.anachron.result.JUnitXml.Test;
+import dev.anachron.result.SweepFolder;
+import dev.anachron.result.SweepJson;
+import dev.anachron.result.WholeFile;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.Came;
-import dev.anachron.write.CannotWriteException;
-import dev.anachron.write.Content;
-import dev.anachron.write.JUnitXml;
-import dev.anachron.write.JUnitXml.Outcome;
-import dev.anachron.write.JUnitXml.Suite;
-import dev.anachron.write.JUnitXml.Test;
-import dev.anachron.write.SweepFolder;
-import dev.anachron.write.SweepJson;
-import dev.anachron.write.WholeFile;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

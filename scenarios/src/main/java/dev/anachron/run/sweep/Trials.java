@@ -61,14 +61,14 @@ public final class Trials {
     }
 
     /** The runs of an errand. */
-    public static Trials of(Errand errand) {
+    public static Trials of(SweepJob errand) {
         return new Trials(
                 errand.choices().stream().map(yaml -> again(yaml, null)).toList(), errand.limits());
     }
 
     /** The data for another machine. */
-    public Errand errand() {
-        return new Errand(choices.stream().map(Loaded::resolvedYaml).toList(), limits);
+    public SweepJob errand() {
+        return new SweepJob(choices.stream().map(Loaded::resolvedYaml).toList(), limits);
     }
 
     private static Loaded again(String yaml, @Nullable Long seed) {

@@ -3,10 +3,10 @@ package dev.anachron.run.cause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Explanation;
 import dev.anachron.explain.Narrator;
-import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
@@ -64,9 +64,12 @@ class ShrinkTest {
     void theStoryHasTheDecisiveMoment(
             String scenario, String variant, String promise, String decisive) throws Exception {
         Judged judged = broken(scenario, variant).judged();
-        String story = new Narrator(judged.dossier()).sentences(Explanation.of(promise, judged.verdict(promise), judged.dossier(), Causes.UNKNOWN)).stream()
-                .map(Evidence::text)
-                .collect(Collectors.joining(" "));
+        String story = new Narrator(judged.dossier())
+                        .sentences(Explanation.of(
+                                promise, judged.verdict(promise), judged.dossier(), Causes.UNKNOWN))
+                        .stream()
+                        .map(Evidence::text)
+                        .collect(Collectors.joining(" "));
         assertThat(story).contains(decisive);
     }
 

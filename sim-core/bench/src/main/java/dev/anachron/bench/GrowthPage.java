@@ -1,10 +1,10 @@
 package dev.anachron.bench;
 
-import dev.anachron.figure.Axis;
-import dev.anachron.figure.Figure;
-import dev.anachron.figure.Role;
-import dev.anachron.figure.Scale;
-import dev.anachron.figure.Series;
+import dev.anachron.picture.model.Axis;
+import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Scale;
+import dev.anachron.picture.model.Series;
 
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.anachron.bench;
 
-import dev.anachron.render.Png;
+import dev.anachron.picture.render.Png;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

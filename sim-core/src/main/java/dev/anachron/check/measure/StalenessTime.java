@@ -1,10 +1,10 @@
 package dev.anachron.check.measure;
 
-import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Measure;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -55,7 +55,8 @@ public record StalenessTime(Percentile percentile) implements Measure {
         return Staleness.of(run).stream()
                 .filter(one -> one.stale() && SimTime.toMillis(one.staleNanos()) == millis)
                 .limit(1)
-                .map(one -> new Evidence(one.read().id(), one.read().invokedNanos(), one.read().text()))
+                .map(one -> new Evidence(
+                        one.read().id(), one.read().invokedNanos(), one.read().text()))
                 .toList();
     }
 

@@ -1,23 +1,19 @@
 package dev.anachron.check.measure;
 
-import java.util.Collections;
-import dev.anachron.check.txn.IsolationChecker;
-import dev.anachron.trace.Span;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.check.measure.Outages.Outage;
+import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
-import dev.anachron.spi.Fact;
+import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +56,10 @@ public final class Waits {
 
     /** The longest wait; 0 if there was none. */
     public static long longestNanos(String subject, Dossier run) {
-        return waits(subject, worstPart(subject, run)).stream().mapToLong(Wait::nanos).max().orElse(0);
+        return waits(subject, worstPart(subject, run)).stream()
+                .mapToLong(Wait::nanos)
+                .max()
+                .orElse(0);
     }
 
     /** Whether there is a story: the run has a trace and a long wait. */
@@ -102,17 +101,20 @@ public final class Waits {
     public static Dossier worstPart(String subject, Dossier run) {
         return IsolationChecker.judges(run.history())
                 ? run
-                : Collections.max(run.parts(), Comparator.comparingLong(part -> waits(subject, part).stream().mapToLong(Wait::nanos).max().orElse(0)));
+                : Collections.max(
+                        run.parts(),
+                        Comparator.comparingLong(part -> waits(subject, part).stream()
+                                .mapToLong(Wait::nanos)
+                                .max()
+                                .orElse(0)));
     }
-
-
 
     /**
      * The longest outages. Of outages at the same time, only that of the client that waited longest
      * counts.
      */
     public static List<Wait> longest(String subject, Dossier part) {
- List<Wait> waits = waits(subject, part);
+        List<Wait> waits = waits(subject, part);
         List<Wait> kept = new ArrayList<>();
         waits.stream().sorted(Comparator.comparingLong(Wait::nanos).reversed()).forEach(wait -> {
             boolean isLong = kept.isEmpty() || 2 * wait.nanos() >= kept.get(0).nanos();
@@ -191,7 +193,8 @@ public final class Waits {
 
     /** The time from the first leader to the last one. */
     private static List<Wait> reigns(Dossier part) {
-        List<Noted> elected = part.timeline().leaderships().stream().map(Span::began).toList();
+        List<Noted> elected =
+                part.timeline().leaderships().stream().map(Span::began).toList();
         return elected.size() < 2
                 ? List.of()
                 : List.of(new Wait(

@@ -1,7 +1,5 @@
 package dev.anachron.check.txn;
 
-import java.util.function.Function;
-import java.util.function.IntFunction;
 import dev.anachron.check.lattice.Level;
 import dev.anachron.check.lattice.LevelMap;
 
@@ -11,6 +9,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /** The first anomaly of each kind: one is enough to break a level. */
 final class Anomalies {

@@ -1,8 +1,8 @@
 package dev.anachron.check.txn;
 
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.List;
 
 /**
  * An anomaly that is no cycle.
@@ -10,4 +10,5 @@ import java.util.List;
  * @param transactions the transactions that show it, in the order in which the text counts them
  * @param text what happened, as a sentence with the name of the first, second … of them
  */
-record Anomaly(Phenomenon what, List<Integer> transactions, Function<IntFunction<String>, String> text) {}
+record Anomaly(
+        Phenomenon what, List<Integer> transactions, Function<IntFunction<String>, String> text) {}

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Puts the writes of a {@link Puzzle} into an order that an isolation level allows. If two writes
+ * Puts the writes of a {@link VersionOrderProblem} into an order that an isolation level allows. If two writes
  * in one order would close a forbidden cycle, they must come in the other order. This is repeated
  * until nothing new follows, as in "PolySI" (Huang and others 2023). Orders that are still open are
  * tried, first one in which the transactions could have run.
@@ -19,20 +19,20 @@ final class Arranging {
         OPEN
     }
 
-    private final Puzzle puzzle;
+    private final VersionOrderProblem puzzle;
     private final Rules rules;
     private long budget;
     private List<BitSet> order;
 
     /** Prepares a search, which can run once. */
-    Arranging(Puzzle puzzle, Isolation level, long budget) {
+    Arranging(VersionOrderProblem puzzle, Isolation level, long budget) {
         this.puzzle = puzzle;
         this.rules = new Rules(puzzle, level);
         this.budget = budget;
         this.order = puzzle.sure();
     }
 
-    Puzzle puzzle() {
+    VersionOrderProblem puzzle() {
         return puzzle;
     }
 
@@ -130,7 +130,7 @@ final class Arranging {
     }
 
     /** Puts a version before another one, with all that follows. */
-    static void before(Puzzle puzzle, List<BitSet> later, int one, int other) {
+    static void before(VersionOrderProblem puzzle, List<BitSet> later, int one, int other) {
         for (int earlier : puzzle.sameKey(one)) {
             if (earlier == one || later.get(earlier).get(one)) {
                 later.get(earlier).set(other);

@@ -44,7 +44,8 @@ final class CommitOrder {
             default -> {} // these levels consider no reads that missed a write
         }
         this.graph = new Graph(on, writers.committed(), this::edges);
-        this.components = Components.of(graph, Walk.of(level.forbids(), level.time()), null);
+        this.components =
+                Components.of(graph, CycleAutomaton.of(level.forbids(), level.time()), null);
     }
 
     /** Whether this decides a level. Others need a search, as causality without sessions does. */
@@ -160,14 +161,14 @@ final class CommitOrder {
         IntList queue = new IntList();
         queue.add(seen);
         before[seen] = seen;
-        Walk walk = Walk.of(Forbids.WRITES_AND_READS, level.time());
+        CycleAutomaton walk = CycleAutomaton.of(Forbids.WRITES_AND_READS, level.time());
         for (int at = 0; before[by] < 0 && at < queue.size(); at++) {
             int one = queue.get(at);
             for (int edge = 0; edge < graph.edges(one); edge++) {
                 int next = graph.to(one, edge);
                 int label = graph.label(one, edge);
                 if (Edge.of(label) != Edge.WW
-                        && walk.next(0, label) != Walk.NO
+                        && walk.next(0, label) != CycleAutomaton.NO
                         && before[next] < 0) {
                     before[next] = one;
                     queue.add(next);

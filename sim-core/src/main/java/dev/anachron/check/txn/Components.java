@@ -4,13 +4,13 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The strongly connected components of a graph under a {@link Walk}, in one pass and without recursion (Tarjan 1972, as
+ * The strongly connected components of a graph under a {@link CycleAutomaton}, in one pass and without recursion (Tarjan 1972, as
  * Pearce improved it in 2016). A place is a transaction with a state of the walk. A component of several places holds a
  * forbidden cycle, and no other one does.
  */
 final class Components {
     private final Graph graph;
-    private final Walk walk;
+    private final CycleAutomaton walk;
     private final int states;
     /** By place: first the earliest open place that it reaches, then its component; 0 for one that was not visited. */
     private final int[] component;
@@ -18,7 +18,7 @@ final class Components {
     private final int[] sizes;
     private boolean any;
 
-    private Components(Graph graph, Walk walk) {
+    private Components(Graph graph, CycleAutomaton walk) {
         this.graph = graph;
         this.walk = walk;
         this.states = walk.states();
@@ -32,7 +32,7 @@ final class Components {
      * @param within components of the same graph under a walk with one state that allows more
      *     edges, since a cycle lies within one of these; null if they are not known
      */
-    static Components of(Graph graph, Walk walk, @Nullable Components within) {
+    static Components of(Graph graph, CycleAutomaton walk, @Nullable Components within) {
         Components found = new Components(graph, walk);
         found.search(within);
         for (int component : found.component) {
@@ -46,7 +46,7 @@ final class Components {
         return any;
     }
 
-    Walk walk() {
+    CycleAutomaton walk() {
         return walk;
     }
 
@@ -89,7 +89,7 @@ final class Components {
             while (depth > 0) {
                 int place = path[depth - 1];
                 int next = next(place, edge, within);
-                if (next != Walk.NO) {
+                if (next != CycleAutomaton.NO) {
                     path[depth++] = next;
                     component[next] = index++;
                     continue;
@@ -110,17 +110,17 @@ final class Components {
         }
     }
 
-    /** The next place that was not visited; {@link Walk#NO} after the last one. */
+    /** The next place that was not visited; {@link CycleAutomaton#NO} after the last one. */
     private int next(int place, int[] edge, @Nullable Components within) {
         int from = place / states;
         int edges = graph.edges(from);
         while (edge[place] < edges) {
             int next = target(place, edge[place]++, within);
-            if (next != Walk.NO && component[next] == 0) {
+            if (next != CycleAutomaton.NO && component[next] == 0) {
                 return next;
             }
         }
-        return Walk.NO;
+        return CycleAutomaton.NO;
     }
 
     /** Finds the earliest place that a place reaches, after all places behind it were visited. */
@@ -128,23 +128,23 @@ final class Components {
         int edges = graph.edges(place / states);
         for (int edge = 0; edge < edges; edge++) {
             int next = target(place, edge, within);
-            if (next != Walk.NO && component[next] < component[place]) {
+            if (next != CycleAutomaton.NO && component[next] < component[place]) {
                 component[place] = component[next];
                 inner.set(place);
             }
         }
     }
 
-    /** Where an edge leads; {@link Walk#NO} if the walk does not allow it, or if it leaves the component. */
+    /** Where an edge leads; {@link CycleAutomaton#NO} if the walk does not allow it, or if it leaves the component. */
     private int target(int place, int edge, @Nullable Components within) {
         int from = place / states;
         int state = walk.next(place % states, graph.label(from, edge));
-        if (state == Walk.NO) {
-            return Walk.NO;
+        if (state == CycleAutomaton.NO) {
+            return CycleAutomaton.NO;
         }
         int to = graph.to(from, edge);
         return within != null && within.component[from] != within.component[to]
-                ? Walk.NO
+                ? CycleAutomaton.NO
                 : to * states + state;
     }
 }

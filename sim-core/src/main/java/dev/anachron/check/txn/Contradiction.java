@@ -22,18 +22,18 @@ final class Contradiction {
     private final Transactions on;
     private final Writers writers;
     private final Reads reads;
-    private final Story story;
+    private final AnomalyText story;
     private final Isolation level;
     /** Takes some transactions out of the history. */
-    private final Function<int[], Puzzle> puzzles;
+    private final Function<int[], VersionOrderProblem> puzzles;
 
     Contradiction(
             Transactions on,
             Writers writers,
             Reads reads,
-            Story story,
+            AnomalyText story,
             Isolation level,
-            Function<int[], Puzzle> puzzles) {
+            Function<int[], VersionOrderProblem> puzzles) {
         this.on = on;
         this.writers = writers;
         this.reads = reads;
@@ -45,7 +45,7 @@ final class Contradiction {
     /** The verdict on some transactions that no order fits. */
     Verdict explained(int[] all) {
         int[] few = fewest(all);
-        Puzzle puzzle = puzzles.apply(few);
+        VersionOrderProblem puzzle = puzzles.apply(few);
         Deduction deduction = new Deduction(puzzle, level, edges -> forbidden(puzzle, edges));
         Cycle cycle = deduction.certain();
         if (cycle != null) {
@@ -117,7 +117,7 @@ final class Contradiction {
     }
 
     /** The cycle that the level forbids among some edges of a puzzle; null if there is none. */
-    private @Nullable Cycle forbidden(Puzzle puzzle, List<int[]> some) {
+    private @Nullable Cycle forbidden(VersionOrderProblem puzzle, List<int[]> some) {
         List<int[]> edges = some.stream()
                 .filter(edge -> edge[0] != edge[1] && Edge.of(edge[2]) != Edge.TIME)
                 .map(edge ->

@@ -17,7 +17,7 @@ final class Cycles {
 
     private final Graph graph;
     private final Components within;
-    private final Walk walk;
+    private final CycleAutomaton walk;
     private final int[] depth;
     private final int[] reachedFrom;
     private final int[] reachedBy;
@@ -83,7 +83,9 @@ final class Cycles {
         for (int edge = 0; edge < graph.edges(from); edge++) {
             steps++;
             int state = walk.next(place % walk.states(), graph.label(from, edge));
-            int next = state == Walk.NO ? NONE : graph.to(from, edge) * walk.states() + state;
+            int next = state == CycleAutomaton.NO
+                    ? NONE
+                    : graph.to(from, edge) * walk.states() + state;
             if (next == NONE || within.at(next) != within.at(place)) {
                 continue;
             }

@@ -23,13 +23,16 @@ final class Deduction {
     /** Two writes that fit in neither order, with a cycle for each, and the orders that follow before. */
     record Proof(List<Order> steps, int one, int other, Cycle before, Cycle after) {}
 
-    private final Puzzle puzzle;
+    private final VersionOrderProblem puzzle;
     private final Isolation level;
     private final Rules rules;
     /** The cycle that a level forbids among these edges; null if it has none. */
     private final Function<List<int[]>, @Nullable Cycle> forbidden;
 
-    Deduction(Puzzle puzzle, Isolation level, Function<List<int[]>, @Nullable Cycle> forbidden) {
+    Deduction(
+            VersionOrderProblem puzzle,
+            Isolation level,
+            Function<List<int[]>, @Nullable Cycle> forbidden) {
         this.puzzle = puzzle;
         this.level = level;
         this.rules = new Rules(puzzle, level);

@@ -27,7 +27,12 @@ public final class IsolationChecker implements Checker {
     private static final Question<Map<String, Verdict>> VERDICTS = run -> {
         Recorded recorded = Recorded.of(run);
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        IsolationJudge.judge(recorded.transactions(), List.of(), IsolationJudge.BUDGET, transaction -> TransactionNumbers.of(run).of(recorded.operation(transaction).id()))
+        IsolationJudge.judge(
+                        recorded.transactions(),
+                        List.of(),
+                        IsolationJudge.BUDGET,
+                        transaction -> TransactionNumbers.of(run)
+                                .of(recorded.operation(transaction).id()))
                 .forEach((level, verdict) -> verdicts.put(level, placed(verdict, recorded)));
         return verdicts;
     };

@@ -1,6 +1,5 @@
 package dev.anachron.check.txn;
 
-import java.util.function.IntUnaryOperator;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Level;
@@ -17,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ public final class IsolationJudge {
     private final long budget;
     private final Anomalies anomalies = new Anomalies();
     private final Writers writers;
-    private final Story story;
+    private final AnomalyText story;
     private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
     /** By level, the verdicts of the search for an order of writes. */
     private final Map<String, Verdict> settled = new LinkedHashMap<>();
@@ -56,7 +56,7 @@ public final class IsolationJudge {
         this.on = mixed.asRegisters();
         this.budget = budget;
         this.writers = new Writers(on);
-        this.story = new Story(on, writers, numbers);
+        this.story = new AnomalyText(on, writers, numbers);
     }
 
     /**
@@ -70,8 +70,9 @@ public final class IsolationJudge {
     }
 
     /** Judges a history whose transactions get these numbers in verdicts. */
-    static Map<String, Verdict> judge(Transactions on, List<String> levels, long budget, IntUnaryOperator numbers) {
- Set<String> wanted = new TreeSet<>(levels);
+    static Map<String, Verdict> judge(
+            Transactions on, List<String> levels, long budget, IntUnaryOperator numbers) {
+        Set<String> wanted = new TreeSet<>(levels);
         LevelMap map = Isolation.USUAL;
         if (!levels.isEmpty()) {
             levels.forEach(name -> Isolation.MAP.implied(name).stream()
@@ -286,7 +287,7 @@ public final class IsolationJudge {
                         reads,
                         story,
                         level,
-                        some -> new Puzzle(
+                        some -> new VersionOrderProblem(
                                 on,
                                 writers,
                                 versions,

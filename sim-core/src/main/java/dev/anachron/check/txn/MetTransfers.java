@@ -1,7 +1,7 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.check.Dossier;
 import dev.anachron.base.Action;
+import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.History;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class MetTransfers {
     private final History history;
     private final TransactionNumbers numbers;
- private final String reason;
+    private final String reason;
     private final Evidence wrong;
 
     /**
@@ -26,8 +26,8 @@ final class MetTransfers {
      * @param wrong the read that shows it
      */
     MetTransfers(Dossier run, String reason, Evidence wrong) {
- this.history = run.history();
- this.numbers = TransactionNumbers.of(run);
+        this.history = run.history();
+        this.numbers = TransactionNumbers.of(run);
         this.reason = reason;
         this.wrong = wrong;
     }
@@ -79,8 +79,10 @@ final class MetTransfers {
         Operation first = inOrder ? earlier : later;
         Operation second = inOrder ? later : earlier;
         return Verdict.invalid(
-                reason + " " + name(first.id()) + " and " + name(second.id()) + " both read " + text(read) + ", and " + name(second.id()) + "'s write of "
-                        + text(inOrder ? byLater : byEarlier) + " replaced " + name(first.id()) + "'s of "
+                reason + " " + name(first.id()) + " and " + name(second.id()) + " both read "
+                        + text(read) + ", and " + name(second.id()) + "'s write of "
+                        + text(inOrder ? byLater : byEarlier) + " replaced " + name(first.id())
+                        + "'s of "
                         + text(inOrder ? byEarlier : byLater) + ".",
                 List.of(evidence(first), evidence(second), wrong));
     }
@@ -102,8 +104,9 @@ final class MetTransfers {
             }
             if (there != null && missing != null) {
                 String writer = name(operation.id());
- return Optional.of(Verdict.invalid(
- reason + " " + name(wrong.operation()) + " read all accounts while " + writer + " committed: it saw " + writer + "'s write of "
+                return Optional.of(Verdict.invalid(
+                        reason + " " + name(wrong.operation()) + " read all accounts while "
+                                + writer + " committed: it saw " + writer + "'s write of "
                                 + text(there) + " and missed that of " + text(missing) + ".",
                         List.of(evidence(operation), wrong)));
             }
@@ -130,6 +133,7 @@ final class MetTransfers {
         return new Evidence(
                 operation.id(),
                 operation.invokedNanos(),
-                name(operation.id()) + ", " + operation.client() + ": " + operation.value().text());
+                name(operation.id()) + ", " + operation.client() + ": "
+                        + operation.value().text());
     }
 }

@@ -26,7 +26,7 @@ final class MissedWrites {
     private final Components tangles;
     private final Isolation level;
     /** A walk over all edges but missed writes. */
-    private final Walk others;
+    private final CycleAutomaton others;
 
     private final int[] position;
     private final int[] depth;
@@ -55,7 +55,7 @@ final class MissedWrites {
         this.graph = graph;
         this.tangles = tangles;
         this.level = level;
-        this.others = Walk.of(Forbids.WRITES_AND_READS, level.time());
+        this.others = CycleAutomaton.of(Forbids.WRITES_AND_READS, level.time());
         this.budget = budget;
         this.position = positions();
         this.depth = new int[2 * on.size()];
@@ -99,7 +99,7 @@ final class MissedWrites {
     }
 
     private boolean follows(int from, int edge) {
-        return others.next(0, graph.label(from, edge)) != Walk.NO
+        return others.next(0, graph.label(from, edge)) != CycleAutomaton.NO
                 && tangles.at(from) == tangles.at(graph.to(from, edge));
     }
 

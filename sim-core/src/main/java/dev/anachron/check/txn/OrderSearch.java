@@ -40,7 +40,7 @@ final class OrderSearch {
     private final Writers writers;
     private final Reads reads;
     private final Versions known;
-    private final Story story;
+    private final AnomalyText story;
     /** The levels that are wanted. */
     private final LevelMap map;
 
@@ -61,7 +61,7 @@ final class OrderSearch {
             Writers writers,
             Reads reads,
             Versions known,
-            Story story,
+            AnomalyText story,
             LevelMap map,
             long budget) {
         this.on = on;
@@ -272,12 +272,12 @@ final class OrderSearch {
                 : ordering().graph();
     }
 
-    private Puzzle puzzle(int[] some, BitSet around, BitSet fixed) {
+    private VersionOrderProblem puzzle(int[] some, BitSet around, BitSet fixed) {
         BitSet all = (BitSet) around.clone();
         for (int transaction : some) {
             all.set(transaction);
         }
-        return new Puzzle(
+        return new VersionOrderProblem(
                 on,
                 writers,
                 arranged == null ? known : arranged,
@@ -298,7 +298,7 @@ final class OrderSearch {
      * Puts the versions into the order that was found, within the places that they had together.
      */
     private static boolean take(Arranging found, int[] chain, BitSet fixed) {
-        Puzzle puzzle = found.puzzle();
+        VersionOrderProblem puzzle = found.puzzle();
         List<BitSet> later = found.order();
         boolean moved = false;
         for (List<Integer> key : puzzle.keys()) {

@@ -19,7 +19,7 @@ final class Ordering {
         this.writers = writers;
         this.reads = reads;
         this.graph = graph;
-        this.tangles = Components.of(graph, Walk.ALL, null);
+        this.tangles = Components.of(graph, CycleAutomaton.ALL, null);
     }
 
     Graph graph() {
@@ -43,7 +43,7 @@ final class Ordering {
 
     /** The components of the edges that the level considers. */
     Components components(Isolation level) {
-        return Components.of(graph, Walk.of(level.forbids(), level.time()), tangles);
+        return Components.of(graph, CycleAutomaton.of(level.forbids(), level.time()), tangles);
     }
 
     /** Whether the components alone show that the level is satisfied. */
@@ -81,7 +81,7 @@ final class Ordering {
     private Components tangles(Time time) {
         return time == Time.REAL
                 ? tangles
-                : Components.of(graph, Walk.of(Forbids.ALL, time), tangles);
+                : Components.of(graph, CycleAutomaton.of(Forbids.ALL, time), tangles);
     }
 
     /** The graph has time and sessions only between neighbours, so its shortest cycle may be long. */

@@ -8,8 +8,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The places of a {@link Walk} that can be reached from each place, among the transactions of a
- * {@link Puzzle}.
+ * The places of a {@link CycleAutomaton} that can be reached from each place, among the transactions of a
+ * {@link VersionOrderProblem}.
  */
 final class Reach {
     private static final int NONE = -1;
@@ -27,7 +27,7 @@ final class Reach {
      *
      * @param edges start, end and label of each edge
      */
-    Reach(int transactions, Walk walk, List<int[]> edges) {
+    Reach(int transactions, CycleAutomaton walk, List<int[]> edges) {
         this.states = walk.states();
         int places = transactions * states;
         this.steps = 10L * edges.size();
@@ -37,8 +37,8 @@ final class Reach {
         }
         for (int[] edge : edges) {
             for (int state = 0; state < states; state++) {
-                int after = edge[0] == edge[1] ? Walk.NO : walk.next(state, edge[2]);
-                if (after != Walk.NO) {
+                int after = edge[0] == edge[1] ? CycleAutomaton.NO : walk.next(state, edge[2]);
+                if (after != CycleAutomaton.NO) {
                     next.get(edge[0] * states + state).add(edge[1] * states + after);
                 }
             }

@@ -1,10 +1,10 @@
 package dev.anachron.check.txn;
 
-import java.util.function.IntFunction;
 import dev.anachron.check.LongTable;
 import dev.anachron.check.txn.Transactions.Kind;
 
 import java.util.Arrays;
+import java.util.function.IntFunction;
 
 /** The version that each read returned, and anomalies of single reads. */
 final class Reads {
@@ -90,7 +90,8 @@ final class Reads {
         } else if (other != transaction) {
             anomalies.add(
                     Phenomenon.LOST_UPDATE,
-                    name -> name.apply(1) + " and " + name.apply(2) + " both read " + on.found(read) + " and then wrote "
+                    name -> name.apply(1) + " and " + name.apply(2) + " both read " + on.found(read)
+                            + " and then wrote "
                             + on.keys().text(on.key(write))
                             + ": the one that came second had not seen the other one's write.",
                     other,
@@ -160,7 +161,7 @@ final class Reads {
             if (on.element(place + i) != on.element(other + i)) {
                 findUnwritten(read, i);
                 int at = i;
- if (!showsAborted(read, i)) {
+                if (!showsAborted(read, i)) {
                     anomalies.add(
                             Phenomenon.INCOMPATIBLE_ORDER,
                             name -> disagreement(longest, read, at, name),
@@ -194,7 +195,8 @@ final class Reads {
                 Phenomenon.ABORTED_READ,
                 name -> name.apply(2) + " read " + on.values().text(element) + " in "
                         + on.keys().text(on.key(read))
-                        + ", which " + name.apply(1) + " had appended, but " + name.apply(1) + " aborted.",
+                        + ", which " + name.apply(1) + " had appended, but " + name.apply(1)
+                        + " aborted.",
                 writers.owner(writer),
                 writers.owner(read));
         return true;
@@ -204,10 +206,11 @@ final class Reads {
         return Math.max(on.length(longest), on.length(read)) > Transactions.SHOWN
                 ? "After " + at + " equal elements of " + on.keys().text(on.key(read))
                         + ", " + name.apply(1) + " read "
-                        + on.values().text(on.element(on.value(longest) + at)) + " and " + name.apply(2) + " read "
+                        + on.values().text(on.element(on.value(longest) + at)) + " and "
+                        + name.apply(2) + " read "
                         + on.values().text(on.element(on.value(read) + at)) + "."
-                : name.apply(1) + " read " + on.found(longest) + " and " + name.apply(2) + " read " + on.found(read)
-                        + ", and neither is the beginning of the other.";
+                : name.apply(1) + " read " + on.found(longest) + " and " + name.apply(2) + " read "
+                        + on.found(read) + ", and neither is the beginning of the other.";
     }
 
     private void internal(int read, int earlier, int transaction) {
@@ -223,9 +226,10 @@ final class Reads {
         anomalies.add(
                 Phenomenon.INTERNAL,
                 name -> on.writes(earlier)
-                        ? name.apply(1) + " read " + on.found(read) + " after its own " + on.text(earlier) + "."
-                        : name.apply(1) + " read " + on.found(earlier) + " and later " + on.found(read)
-                                + ", without a write of its own in between.",
+                        ? name.apply(1) + " read " + on.found(read) + " after its own "
+                                + on.text(earlier) + "."
+                        : name.apply(1) + " read " + on.found(earlier) + " and later "
+                                + on.found(read) + ", without a write of its own in between.",
                 transaction);
     }
 
@@ -234,7 +238,8 @@ final class Reads {
         if (writer == LongTable.NONE) {
             anomalies.add(
                     Phenomenon.UNWRITTEN,
-                    name -> name.apply(1) + " read " + on.found(read) + ", but no transaction wrote that."
+                    name -> name.apply(1) + " read " + on.found(read)
+                            + ", but no transaction wrote that."
                             + (on.ofRun()
                                     ? ""
                                     : " (If " + key + " held it before this history began, name"
@@ -247,7 +252,8 @@ final class Reads {
             if (writer > read) {
                 anomalies.add(
                         Phenomenon.FUTURE_READ,
-                        name -> name.apply(1) + " read " + on.found(read) + " before its own " + on.text(writer) + ".",
+                        name -> name.apply(1) + " read " + on.found(read) + " before its own "
+                                + on.text(writer) + ".",
                         transaction);
             }
             return;
@@ -255,7 +261,8 @@ final class Reads {
         if (on.failed(other)) {
             anomalies.add(
                     Phenomenon.ABORTED_READ,
-                    name -> name.apply(2) + " read " + on.found(read) + ", which " + name.apply(1) + " had written, but " + name.apply(1) + " aborted.",
+                    name -> name.apply(2) + " read " + on.found(read) + ", which " + name.apply(1)
+                            + " had written, but " + name.apply(1) + " aborted.",
                     other,
                     transaction);
             return;
@@ -263,8 +270,9 @@ final class Reads {
         if (writers.overwritten(writer) && !showsLater(read, writer)) {
             anomalies.add(
                     Phenomenon.INTERMEDIATE_READ,
-                    name -> name.apply(2) + " read " + on.found(read) + ", but " + name.apply(1) + " changed " + key
-                            + " again after that: " + name.apply(2) + " saw " + name.apply(1) + "'s work half done.",
+                    name -> name.apply(2) + " read " + on.found(read) + ", but " + name.apply(1)
+                            + " changed " + key + " again after that: " + name.apply(2) + " saw "
+                            + name.apply(1) + "'s work half done.",
                     other,
                     transaction);
         }

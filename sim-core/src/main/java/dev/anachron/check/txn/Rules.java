@@ -1,7 +1,7 @@
 package dev.anachron.check.txn;
 
 import dev.anachron.check.txn.Isolation.Forbids;
-import dev.anachron.check.txn.Puzzle.Read;
+import dev.anachron.check.txn.VersionOrderProblem.Read;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,9 +10,9 @@ import java.util.List;
 
 /** Decides which orders of writes a level forbids, given the order that is known so far. */
 final class Rules {
-    private final Puzzle puzzle;
+    private final VersionOrderProblem puzzle;
     private final Isolation level;
-    private final Walk walk;
+    private final CycleAutomaton walk;
     /**
      * The transactions that each one read from, directly or through others, for levels that
      * consider nothing else.
@@ -22,15 +22,15 @@ final class Rules {
     private final int[][] firstSeen;
     private Reach reach;
 
-    Rules(Puzzle puzzle, Isolation level) {
+    Rules(VersionOrderProblem puzzle, Isolation level) {
         this.puzzle = puzzle;
         this.level = level;
         this.walk = level.forbids() == Forbids.ONE_MISSED
-                ? Walk.withOneMissed(level.time())
-                : Walk.of(level.forbids(), level.time());
+                ? CycleAutomaton.withOneMissed(level.time())
+                : CycleAutomaton.of(level.forbids(), level.time());
         this.chains = new Reach(
                 puzzle.size(),
-                Walk.of(Forbids.WRITES_AND_READS, level.time()),
+                CycleAutomaton.of(Forbids.WRITES_AND_READS, level.time()),
                 level.forbids() == Forbids.CHAINS ? puzzle.fixed() : List.of());
         this.reach = chains;
         this.firstSeen = looksAtOthers() ? firstSeen() : new int[0][0];
@@ -122,7 +122,7 @@ final class Rules {
             Arrays.fill(row, Integer.MAX_VALUE);
         }
         for (int[] edge : puzzle.fixed()) {
-            if (Edge.of(edge[2]) != Edge.WR && walk.next(0, edge[2]) != Walk.NO) {
+            if (Edge.of(edge[2]) != Edge.WR && walk.next(0, edge[2]) != CycleAutomaton.NO) {
                 seen[edge[1]][edge[0]] = -1;
             }
         }
@@ -183,7 +183,7 @@ final class Rules {
         int written = Edge.WW.label(puzzle.key(one));
         for (int state = 0; state < walk.states(); state++) {
             int after = walk.next(state, written);
-            if (after != Walk.NO && reach.leads(from, after, to, state)) {
+            if (after != CycleAutomaton.NO && reach.leads(from, after, to, state)) {
                 return true;
             }
         }
@@ -208,7 +208,7 @@ final class Rules {
         int label = label(read, 0);
         for (int state = 0; state < walk.states(); state++) {
             int after = walk.next(state, label);
-            if (after != Walk.NO && reach.leads(writer, after, read.reader(), state)) {
+            if (after != CycleAutomaton.NO && reach.leads(writer, after, read.reader(), state)) {
                 return true;
             }
         }

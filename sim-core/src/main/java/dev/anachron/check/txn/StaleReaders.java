@@ -53,8 +53,14 @@ final class StaleReaders {
             Versions versions = Versions.of(left, writers, none);
             Reads reads = new Reads(left, writers, versions, none);
             // No reader sees the words of this verdict, so its transactions need no numbers.
- OrderSearch search = new OrderSearch(
-                    left, writers, reads, versions, new Story(left, writers, transaction -> 0), map, budget);
+            OrderSearch search = new OrderSearch(
+                    left,
+                    writers,
+                    reads,
+                    versions,
+                    new AnomalyText(left, writers, transaction -> 0),
+                    map,
+                    budget);
             verdict = search.find(STRICT);
             if (verdict == null) {
                 int[] chain = search.arranged().chain();

@@ -1,12 +1,14 @@
 package dev.anachron.check.txn;
 
 import dev.anachron.check.Dossier;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Numbers transactions T1, T2 … when they are first named, so that each has one name in all verdicts and stories of a run. */
 public final class TransactionNumbers {
-    private static final Dossier.Question<TransactionNumbers> QUESTION = run -> new TransactionNumbers();
+    private static final Dossier.Question<TransactionNumbers> QUESTION =
+            run -> new TransactionNumbers();
 
     private final Map<Integer, Integer> numbers = new LinkedHashMap<>();
 

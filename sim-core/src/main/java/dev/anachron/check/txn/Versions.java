@@ -122,11 +122,14 @@ final class Versions {
                     && on.values().number(on.value(lost)) < on.values().number(on.value(last))) {
                 anomalies.add(
                         Phenomenon.LOST_UPDATE,
-                        name -> name.apply(1) + " appended " + on.values().text(on.value(lost)) + " to "
+                        name -> name.apply(1) + " appended " + on.values().text(on.value(lost))
+                                + " to "
                                 + on.keys().text(key)
-                                + " and committed. By the store's versions " + name.apply(2) + " appended "
+                                + " and committed. By the store's versions " + name.apply(2)
+                                + " appended "
                                 + on.values().text(on.value(last))
-                                + " later, but " + name.apply(3) + " read the list with " + name.apply(2) + "'s item and without " + name.apply(1) + "'s.",
+                                + " later, but " + name.apply(3) + " read the list with "
+                                + name.apply(2) + "'s item and without " + name.apply(1) + "'s.",
                         writers.owner(lost),
                         writers.owner(last),
                         writers.owner(longest[key]));
@@ -190,7 +193,8 @@ final class Versions {
                 anomalies.add(
                         Phenomenon.ABORTED_READ,
                         name -> name.apply(2) + " read " + on.values().text(value) + " in "
-                                + on.keys().text(key) + ", which " + name.apply(1) + " had appended, but " + name.apply(1) + " aborted.",
+                                + on.keys().text(key) + ", which " + name.apply(1)
+                                + " had appended, but " + name.apply(1) + " aborted.",
                         writers.owner(writer),
                         reader);
             } else if (known[writer]) {
@@ -204,14 +208,16 @@ final class Versions {
                 writers.commit(writers.owner(writer));
                 count++;
                 int before = last;
- int dirty = aborted;
- if (last > writer && writers.owner(last) == writers.owner(writer)) {
+                int dirty = aborted;
+                if (last > writer && writers.owner(last) == writers.owner(writer)) {
                     anomalies.add(
                             Phenomenon.INCOMPATIBLE_ORDER,
-                            name -> name.apply(2) + " read " + on.values().text(on.value(before)) + " before "
+                            name -> name.apply(2) + " read " + on.values().text(on.value(before))
+                                    + " before "
                                     + on.values().text(value) + " in "
                                     + on.keys().text(key)
-                                    + ", but " + name.apply(1) + " appended them in the other order.",
+                                    + ", but " + name.apply(1)
+                                    + " appended them in the other order.",
                             writers.owner(writer),
                             reader);
                 }
@@ -222,7 +228,8 @@ final class Versions {
                             name -> name.apply(2) + " appended " + on.values().text(value) + " to "
                                     + on.keys().text(key)
                                     + " after " + on.values().text(on.value(dirty))
-                                    + ", which " + name.apply(1) + " had appended, but " + name.apply(1) + " aborted.",
+                                    + ", which " + name.apply(1) + " had appended, but "
+                                    + name.apply(1) + " aborted.",
                             writers.owner(aborted),
                             writers.owner(writer),
                             reader);
@@ -236,8 +243,8 @@ final class Versions {
     static void unwritten(Transactions on, int read, int element, int reader, Anomalies anomalies) {
         anomalies.add(
                 Phenomenon.UNWRITTEN,
-                name -> name.apply(1) + " read " + on.values().text(element) + " in " + on.keys().text(on.key(read))
-                        + ", which no transaction appended.",
+                name -> name.apply(1) + " read " + on.values().text(element) + " in "
+                        + on.keys().text(on.key(read)) + ", which no transaction appended.",
                 reader);
     }
 

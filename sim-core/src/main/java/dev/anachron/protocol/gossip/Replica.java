@@ -104,8 +104,7 @@ final class Replica implements Node {
         Own same = latest.get(request.client());
         if (command.readsOnly()) {
             Version version = kept.newest(key);
-            out.note(new Fact.Served(
-                    request.client(), request.serial(), Fact.Served.OWN_COPY));
+            out.note(new Fact.Served(request.client(), request.serial(), Fact.Served.OWN_COPY));
             out.reply(request, request.done(kept.objects().value(key), version, version));
         } else if (same == null || same.serial() < request.serial()) {
             change(request, out);

@@ -96,8 +96,7 @@ final class Primary implements Node {
             Copy copy = copy(command.key());
             Change newest = copy.last();
             Version version = newest == null ? Version.NONE : newest.version();
-            out.note(new Fact.Served(
-                    request.client(), request.serial(), Fact.Served.OWN_COPY));
+            out.note(new Fact.Served(request.client(), request.serial(), Fact.Served.OWN_COPY));
             out.reply(request, request.done(copy.value(), version, version));
         } else if (same == null || same.serial() < request.serial()) {
             Change change = change(request);

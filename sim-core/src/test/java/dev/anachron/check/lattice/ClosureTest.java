@@ -44,7 +44,7 @@ class ClosureTest {
         RandomStream random = RandomStream.root(seed);
         List<Operation> operations = draw(random, 3 + random.nextInt(10), 3, random.chance(0.5));
         Map<String, Verdict> verdicts =
-                Court.judge(ALONE, new Dossier(new History(operations), NO_TRACE));
+                CheckerRunner.judge(ALONE, new Dossier(new History(operations), NO_TRACE));
         for (Level level : Lattice.LEVELS) {
             for (String weaker : Lattice.implied(level.name())) {
                 Status strong =
@@ -106,8 +106,8 @@ class ClosureTest {
         RandomStream random = RandomStream.root(seed);
         List<Operation> operations = draw(random, 3 + random.nextInt(8), 2, random.chance(0.5));
         Dossier run = Dossier.of(new History(operations));
-        Map<String, Verdict> brief = Court.judge(Checkers.ALL, run, List.of());
-        Court.judge(Checkers.ALL, run)
+        Map<String, Verdict> brief = CheckerRunner.judge(Checkers.ALL, run, List.of());
+        CheckerRunner.judge(Checkers.ALL, run)
                 .forEach((checker, verdict) -> assertThat(brief.get(checker))
                         .as(() -> checker + text(operations))
                         .extracting(Verdict::status)

@@ -28,7 +28,7 @@ class LatticeTest {
             .toList();
 
     static Map<String, Verdict> judge(String history) {
-        return Court.judge(
+        return CheckerRunner.judge(
                 MODELS,
                 new Dossier(
                         HistoryText.parse(history.replace(";", "\n")), new Trace(List.of(), "")));
@@ -116,8 +116,9 @@ class LatticeTest {
     void aSweepFindsTheBreachThatARunFinds() {
         Dossier run = Dossier.of(HistoryText.inSequence("b write x=1 v1@1; a write x=2 v2@1;"
                 + " a write y=3 v3@1; r read y → 3 v3@1; r read x → 1 v1@1"));
-        for (Map<String, Verdict> verdicts :
-                List.of(Court.judge(MODELS, run), Court.judge(MODELS, run, List.of("causal")))) {
+        for (Map<String, Verdict> verdicts : List.of(
+                CheckerRunner.judge(MODELS, run),
+                CheckerRunner.judge(MODELS, run, List.of("causal")))) {
             assertThat(Objects.requireNonNull(verdicts.get("causal")).status())
                     .isEqualTo(Status.INVALID);
         }
@@ -213,7 +214,7 @@ class LatticeTest {
                         default -> Verdict.invalid("Bad " + name + ".", List.of());
                     });
         }
-        assertThat(Court.closed(verdicts).entrySet().stream()
+        assertThat(CheckerRunner.closed(verdicts).entrySet().stream()
                         .map(entry -> entry.getKey() + sign(entry.getValue()))
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(closed);

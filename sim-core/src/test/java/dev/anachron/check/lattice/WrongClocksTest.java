@@ -59,7 +59,7 @@ class WrongClocksTest {
                 .filter(checker -> Lattice.has(checker.name()))
                 .filter(checker -> !List.of("regular", "safe").contains(checker.name()))
                 .toList();
-        List<String> found = Court.judge(models, Dossier.of(read)).entrySet().stream()
+        List<String> found = CheckerRunner.judge(models, Dossier.of(read)).entrySet().stream()
                 .filter(verdict -> verdict.getValue().status() != Status.VALID)
                 .map(Map.Entry::getKey)
                 .toList();

@@ -1,6 +1,5 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.explain.Stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Action;
@@ -18,6 +17,7 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Aborts;
 import dev.anachron.check.measure.MissingMoney;
+import dev.anachron.explain.Stories;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -160,7 +160,7 @@ class RecordedTransactionsTest {
         assertThat(told(BankChecker.ALL.get(0)))
                 .containsExactly(
                         "The total is wrong: 21 in a read of all accounts, but 2 accounts began with 10 each; 1 of 2 reads"
- + " are wrong. T1 and T2 both read a=10, and T2's write of a=9 replaced"
+                                + " are wrong. T1 and T2 both read a=10, and T2's write of a=9 replaced"
                                 + " T1's of a=9.",
                         "T1, ann: a=10 wrote a=9 b=10 wrote b=11",
                         "T2, bob: a=10 wrote a=9 b=11 wrote b=12",
@@ -211,7 +211,7 @@ class RecordedTransactionsTest {
         assertThat(told(BankChecker.ALL.get(0)))
                 .containsExactly(
                         "The total is wrong: 9 in a read of all accounts, but 2 accounts began with 10 each; 1 of 2 reads"
- + " are wrong. T2 read all accounts while T1 committed: it saw T1's write"
+                                + " are wrong. T2 read all accounts while T1 committed: it saw T1's write"
                                 + " of a=-1 and missed that of b=21.",
                         "T1, ann: a=10 wrote a=-1 b=10 wrote b=21",
                         "eve read a: -1, b: 10; in all 9");
@@ -231,7 +231,7 @@ class RecordedTransactionsTest {
         assertThat(told(BankChecker.ALL.get(0)))
                 .containsExactly(
                         "The total is wrong: 17 in a read of all accounts, but 2 accounts began with 10 each; 1 of 2 reads"
- + " are wrong. T2 read all accounts while T1 committed: it saw T1's write"
+                                + " are wrong. T2 read all accounts while T1 committed: it saw T1's write"
                                 + " of a=7 and missed that of b=13.",
                         "T1, ann: wrote a=7 wrote b=13",
                         "eve read a: 7, b: 10; in all 17");
@@ -453,9 +453,7 @@ class RecordedTransactionsTest {
         assertThat(Stories.of("", broken, dossier()).stream()
                         .map(step -> step.atNanos() / SimTime.MILLI + " " + step.text()))
                 .containsExactly(
-                        
                         "3 T1 (ann) read x=0.",
-                        
                         "4 T2 (bob) read x=0.",
                         "5 T1 (ann) committed.",
                         "6 T2 (bob) committed.");
@@ -499,7 +497,9 @@ class RecordedTransactionsTest {
         Verdict broken = BankChecker.ALL.get(1).check(dossier());
         assertThat(Stories.of("", broken, dossier()).stream().map(Evidence::text))
                 .containsExactly(
-                        "T2 (ann) read a=5.", "T2 (ann) read a=3 wrote a=-1.", "T1 (eve) read a=-1.");
+                        "T2 (ann) read a=5.",
+                        "T2 (ann) read a=3 wrote a=-1.",
+                        "T1 (eve) read a=-1.");
     }
 
     /** A transaction without an answer keeps its place, whatever others saw of it. */

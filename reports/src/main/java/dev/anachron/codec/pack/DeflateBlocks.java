@@ -1,0 +1,146 @@
+package dev.anachron.codec.pack;
+
+import java.util.Arrays;
+
+/**
+ * Writes literals and matches as the blocks of a deflate stream (RFC 1951). Each block has codes
+ * for its own content.
+ */
+final class DeflateBlocks {
+    static final int LONGEST_MATCH = 258;
+    /** The greatest distance of a match. */
+    static final int WINDOW = 1 << 15;
+
+    /** Short enough to adapt to the picture, and long enough that the codes take little space. */
+    private static final int BLOCK = 1 << 14;
+
+    private static final int END_OF_BLOCK = 256;
+    private static final int LENGTHS = 257;
+    private static final int LONGEST_CODE = 15;
+    private static final int LONGEST_LENGTH_CODE = 7;
+    /** The order of the code lengths in a block, given by the format. */
+    private static final int[] ORDER = {
+        16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2, 14, 1, 15
+    };
+
+    private final Bits bits = new Bits();
+    /**
+     * For each symbol, the byte of a literal; or for a match, its length in the upper half and its
+     * distance minus one in the lower half.
+     */
+    private final int[] symbols = new int[BLOCK];
+
+    private final int[] literals = new int[286];
+    private final int[] distances = new int[30];
+    private int size;
+
+    void literal(byte value) {
+        literals[value & 0xFF]++;
+        add(value & 0xFF);
+    }
+
+    /** A copy of 3 to 258 bytes from 1 to 32,768 bytes before. */
+    void match(int length, int distance) {
+        literals[lengthCode(length)]++;
+        distances[distanceCode(distance - 1)]++;
+        add((length << 16) | (distance - 1));
+    }
+
+    /** Ends the stream and returns it. */
+    byte[] end() {
+        write(true);
+        return bits.bytes();
+    }
+
+    private void add(int symbol) {
+        symbols[size++] = symbol;
+        if (size == BLOCK) {
+            write(false);
+        }
+    }
+
+    private void write(boolean last) {
+        literals[END_OF_BLOCK]++;
+        HuffmanCode literal = HuffmanCode.of(literals, LONGEST_CODE);
+        HuffmanCode distance = HuffmanCode.of(distances, LONGEST_CODE);
+        bits.add(last ? 1 : 0, 1);
+        bits.add(2, 2);
+        writeCodes(literal.used(LENGTHS), distance.used(1));
+        for (int i = 0; i < size; i++) {
+            int symbol = symbols[i];
+            int length = symbol >>> 16;
+            if (length == 0) {
+                literal.write(symbol, bits);
+            } else {
+                writeMatch(length, symbol & 0xFFFF, literal, distance);
+            }
+        }
+        literal.write(END_OF_BLOCK, bits);
+        size = 0;
+        Arrays.fill(literals, 0);
+        Arrays.fill(distances, 0);
+    }
+
+    private void writeMatch(int length, int back, HuffmanCode literal, HuffmanCode distance) {
+        literal.write(lengthCode(length), bits);
+        int more = length - 3;
+        if (more >= 8 && length < LONGEST_MATCH) {
+            int extra = 29 - Integer.numberOfLeadingZeros(more);
+            bits.add(more & ((1 << extra) - 1), extra);
+        }
+        distance.write(distanceCode(back), bits);
+        if (back >= 4) {
+            int extra = 30 - Integer.numberOfLeadingZeros(back);
+            bits.add(back & ((1 << extra) - 1), extra);
+        }
+    }
+
+    /** From 8 on, each power of two has four codes; the longest match has one of its own. */
+    private static int lengthCode(int length) {
+        int more = length - 3;
+        if (length == LONGEST_MATCH) {
+            return 285;
+        }
+        if (more < 8) {
+            return LENGTHS + more;
+        }
+        int power = 31 - Integer.numberOfLeadingZeros(more);
+        return LENGTHS + 4 * (power - 1) + (more >> (power - 2) & 3);
+    }
+
+    /** From 4 on, each power of two has two codes. */
+    private static int distanceCode(int back) {
+        if (back < 4) {
+            return back;
+        }
+        int power = 31 - Integer.numberOfLeadingZeros(back);
+        return 2 * power + (back >> (power - 1) & 1);
+    }
+
+    /**
+     * Writes the lengths of both codes, from which a reader derives the codes. They are compressed
+     * by a code of their own.
+     */
+    private void writeCodes(byte[] literal, byte[] distance) {
+        byte[] all = Arrays.copyOf(literal, literal.length + distance.length);
+        System.arraycopy(distance, 0, all, literal.length, distance.length);
+        int[] counts = new int[ORDER.length];
+        for (byte length : all) {
+            counts[length]++;
+        }
+        HuffmanCode code = HuffmanCode.of(counts, LONGEST_LENGTH_CODE);
+        int given = ORDER.length;
+        while (given > 4 && code.length(ORDER[given - 1]) == 0) {
+            given--;
+        }
+        bits.add(literal.length - LENGTHS, 5);
+        bits.add(distance.length - 1, 5);
+        bits.add(given - 4, 4);
+        for (int i = 0; i < given; i++) {
+            bits.add(code.length(ORDER[i]), 3);
+        }
+        for (byte length : all) {
+            code.write(length, bits);
+        }
+    }
+}

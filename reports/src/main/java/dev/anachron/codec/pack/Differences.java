@@ -1,0 +1,94 @@
+package dev.anachron.codec.pack;
+
+import java.util.Arrays;
+
+/**
+ * The lines of a picture as PNG compresses them: the number of the filter, and then the difference of
+ * each pixel to the one above, in three bytes. Only the latest lines are kept, with one number per pixel.
+ * The checksum (RFC 1950) is computed at the same time, since zeros do not change it and need not be read
+ * again.
+ */
+final class Differences {
+    static final byte FILTER_UP = 2;
+    static final int BYTES = 3;
+
+    private static final int ADLER = 65_521;
+    private static final int HIGHEST_BITS = 0x808080;
+    private static final int COLOUR = 0xFFFFFF;
+
+    /** The latest lines in a ring, and one more number so that the last pixel has a neighbour. */
+    final int[] ring;
+
+    final int width;
+
+    private final int[] pixels;
+    private final int lines;
+    private final int[] black;
+
+    /** The sum of all bytes, and the sum of all values of that sum. */
+    private long sum = 1;
+
+    private long sums;
+
+    /**
+     * Prepares the first line.
+     *
+     * @param pixels line after line, with red, green and blue in their lowest three bytes
+     * @param lines the number of lines to keep
+     */
+    Differences(int[] pixels, int width, int lines) {
+        this.pixels = pixels;
+        this.width = width;
+        this.lines = lines;
+        this.ring = new int[lines * width + 1];
+        this.black = new int[width];
+    }
+
+    int height() {
+        return pixels.length / width;
+    }
+
+    /** The place of a line's first pixel in the ring. */
+    int start(int line) {
+        return line % lines * width;
+    }
+
+    /** Puts a line into the ring; the one above it must have been the last. */
+    void add(int line) {
+        int from = line * width;
+        int start = start(line);
+        int[] others = line == 0 ? black : pixels;
+        int above = Math.max(0, from - width);
+        System.arraycopy(black, 0, ring, start, width);
+        sum += FILTER_UP;
+        sums += sum * (1 + BYTES * width);
+        int x = 0;
+        while (x < width) {
+            int now = pixels[from + x];
+            int then = others[above + x];
+            if (now == then) {
+                // Nineteen of twenty pixels are equal, and this skips many at a time.
+                int same = Arrays.mismatch(
+                        pixels, from + x, from + width, others, above + x, above + width);
+                x = same < 0 ? width : x + same;
+            } else {
+                // With its highest bit set, no byte borrows from the next.
+                int low = (now | HIGHEST_BITS) - (then & ~HIGHEST_BITS);
+                int difference = (low ^ ((now ^ ~then) & HIGHEST_BITS)) & COLOUR;
+                int green = (difference >> 8) & 0xFF;
+                int blue = difference & 0xFF;
+                long all = (long) (difference >> 16) + green + blue;
+                sum += all;
+                sums += all * BYTES * (width - x) - green - 2L * blue;
+                ring[start + x++] = difference;
+            }
+        }
+        sum %= ADLER;
+        sums %= ADLER;
+    }
+
+    /** What {@link java.util.zip.Adler32} gives for the lines so far. */
+    int checksum() {
+        return (int) ((sums << 16) | sum);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.anachron.page;
+
+import dev.anachron.history.Operation;
+import dev.anachron.page.Reply.Part;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.Report;
+import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.scenario.Sentence;
+import dev.anachron.scenario.Sentence.Blank;
+import dev.anachron.scenario.Sentence.Named;
+import dev.anachron.scenario.Sentence.Words;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The author's own sentences with the values of this run. A sentence is used only if every variant
+ * that it mentions was tested and met its expectations, since these are what the author assumed.
+ */
+final class AuthorTemplates {
+    private final Report report;
+    private final Subject subject;
+
+    private AuthorTemplates(Report report, Subject subject) {
+        this.report = report;
+        this.subject = subject;
+    }
+
+    /**
+     * The sentences that are true for this run; none if the first is not, since the others follow
+     * it.
+     */
+    static List<Part> of(Report report, Subject subject) {
+        AuthorTemplates spoken = new AuthorTemplates(report, subject);
+        List<Part> parts = new ArrayList<>();
+        for (Sentence sentence : report.scenario().told().answer()) {
+            List<Part> filled = spoken.filled(sentence);
+            if (filled.isEmpty() && parts.isEmpty()) {
+                return List.of();
+            }
+            if (!filled.isEmpty() && !parts.isEmpty()) {
+                parts.add(new Part(" ", ""));
+            }
+            parts.addAll(filled);
+        }
+        return parts;
+    }
+
+    /** The sentence with values; empty if one is missing. */
+    private List<Part> filled(Sentence sentence) {
+        if (!bearsOut("") || !sentence.variants().stream().allMatch(this::bearsOut)) {
+            return List.of();
+        }
+        List<Part> parts = new ArrayList<>();
+        for (Sentence.Part part : sentence.parts()) {
+            Optional<Part> filled = part instanceof Words words
+                    ? Optional.of(new Part(words.text(), ""))
+                    : part instanceof Named named
+                            ? ran(named.variant())
+                                    .map(one -> new Part("‘" + one.variant().name() + "’", ""))
+                            : part instanceof Blank blank ? value(blank) : Optional.empty();
+            if (filled.isEmpty()) {
+                return List.of();
+            }
+            parts.add(filled.get());
+        }
+        return parts;
+    }
+
+    private boolean bearsOut(String variant) {
+        return ran(variant).filter(AuthorTemplates::bearsOut).isPresent();
+    }
+
+    static boolean bearsOut(Judged judged) {
+        return judged.met() && judged.vacuity().isEmpty();
+    }
+
+    /** The run of a variant. The scenario as written is the variant without changes. */
+    private Optional<Judged> ran(String name) {
+        return report.variants().stream()
+                .filter(judged -> name.isEmpty()
+                        ? isAsWritten(judged.variant())
+                        : judged.variant().name().equals(name))
+                .findFirst();
+    }
+
+    private boolean isAsWritten(Variant variant) {
+        return variant.equals(report.variants().get(0).variant())
+                && variant.changes().isEmpty();
+    }
+
+    private Optional<Part> value(Blank blank) {
+        Judged judged = ran(blank.variant()).orElseThrow();
+        if (blank.name().equals(Sentence.CLIENT) || blank.name().equals(Sentence.SERVER)) {
+            return party(judged, blank.name()).map(name -> new Part(name, ""));
+        }
+        boolean counts = Phrases.counts(blank.name());
+        boolean counted = !blank.noun().isEmpty(); // 0 needs another sentence
+        return Findings.measured(judged, blank.name())
+                .filter(measured -> Double.isFinite(measured.value()))
+                .filter(measured -> !counted || measured.value() != 0)
+                .map(measured -> new Part(
+                        text(measured, blank.noun()),
+                        counts && measured.value() > 0 ? "wrong" : ""));
+    }
+
+    private static String text(Measured measured, String noun) {
+        String value = VariantHeadline.value(measured)
+                .replace("> ", "more than ")
+                .replace("< ", "less than ");
+        if (noun.equals("times") && measured.value() <= 2) {
+            return measured.value() == 1 ? "once" : "twice";
+        }
+        if (noun.isEmpty() || measured.value() != 1) {
+            return (value + " " + noun).strip();
+        }
+        return "1 " + noun.replaceFirst("ies$", "ys").replaceFirst("s$", "");
+    }
+
+    private Optional<String> party(Judged judged, String role) {
+        Optional<Operation> wrong =
+                Focus.of(judged, subject).flatMap(focus -> Optional.ofNullable(focus.wrong()));
+        return role.equals(Sentence.CLIENT)
+                ? wrong.map(operation -> operation.client().name())
+                : wrong.flatMap(operation -> Optional.ofNullable(operation.servedBy()))
+                        .map(node -> node.name());
+    }
+}

@@ -1,0 +1,81 @@
+package dev.anachron.page;
+
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.history.Operation;
+import dev.anachron.player.Film.Again;
+import dev.anachron.player.Film.Moment;
+import dev.anachron.player.Film.Sentence;
+import dev.anachron.player.Film.Window;
+import dev.anachron.player.FilmRecorder;
+import dev.anachron.player.Highlights;
+import dev.anachron.report.Judged;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Selects the moments and operations that a film of a run should emphasise. */
+public final class HighlightSelector {
+    private HighlightSelector() {}
+
+    /**
+     * Whether the page will include the events of this moment, given the number of its variants.
+     */
+    public static LongPredicate shown(Judged judged, int variants) {
+        List<Window> windows =
+                FilmRecorder.windows(judged, violations(judged), PageView.eventsOfEach(variants));
+        return atNanos -> windows.stream()
+                .anyMatch(one -> one.fromNanos() <= atNanos && atNanos <= one.toNanos());
+    }
+
+    static Highlights cues(
+            Judged judged, @Nullable Focus focus, VariantView.Why why, VariantView.Scene scene) {
+        List<Sentence> story = why.steps().stream()
+                .map(step -> new Sentence(
+                        step.atNanos(),
+                        step.operation(),
+                        step.whole(),
+                        step.parties().names()))
+                .toList();
+        return new Highlights(
+                scene.anchor(),
+                story,
+                marks(judged, focus),
+                violations(judged),
+                new Again(scene.scenario(), scene.command(), judged.variant().changes()),
+                scene.events());
+    }
+
+    private static SortedMap<Integer, Integer> marks(Judged judged, @Nullable Focus focus) {
+        SortedMap<Integer, Integer> marks = new TreeMap<>();
+        if (focus != null) {
+            focus.finding().verdict().evidence().stream()
+                    .filter(evidence -> evidence.operation() >= 0)
+                    .forEach(evidence -> marks.put(evidence.operation(), Highlights.PROOF));
+        }
+        Focus.highlights(judged.dossier(), focus)
+                .stale()
+                .forEach(id -> marks.put(id, Highlights.OLD));
+        Operation missed = focus == null ? null : focus.missed();
+        if (missed != null) {
+            marks.put(missed.id(), Highlights.MISSED);
+        }
+        return marks;
+    }
+
+    /** The moments at which promises broke. */
+    private static List<Moment> violations(Judged judged) {
+        return judged.findings().stream()
+                .filter(finding -> finding.verdict().status() == Status.INVALID)
+                .filter(finding -> !finding.verdict().evidence().isEmpty())
+                .map(finding -> new Moment(
+                        judged.brokenNanos(finding),
+                        "violation",
+                        finding.checker() + ": "
+                                + Texts.closed(finding.verdict().reason())))
+                .sorted(Comparator.comparing(Moment::atNanos))
+                .toList();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.anachron.page;
+
+import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
+import dev.anachron.page.VariantView.Step;
+import dev.anachron.page.VariantView.Why;
+import dev.anachron.picture.diagram.TimeSpan;
+import dev.anachron.report.Judged;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+
+/** Adds a first step to a story: the same client before the fault, when it got a correct answer. */
+final class PrecedingAnswer {
+    private PrecedingAnswer() {}
+
+    /** The story with such a step, if there was a correct answer before. */
+    static Why with(Judged judged, Focus focus, Why why) {
+        Operation wrong = focus.wrong();
+        if (wrong == null || why.steps().isEmpty()) {
+            return why;
+        }
+        Run run = judged.run();
+        long begins = why.steps().get(0).atNanos();
+        SortedSet<Integer> marked = Focus.highlights(judged.dossier(), focus).stale();
+        return run.history().operations().stream()
+                .filter(one -> one.ok() && one.returnedNanos() < begins)
+                .filter(one -> one.client().equals(wrong.client()))
+                .filter(one -> one.isRead() == wrong.isRead() && !one.command().locks())
+                .filter(one -> one.command().key().equals(wrong.command().key()))
+                .filter(one -> !marked.contains(one.id()))
+                .reduce((earlier, later) -> later)
+                .map(one -> {
+                    List<Step> steps = new ArrayList<>(List.of(step(one)));
+                    steps.addAll(why.steps());
+                    return new Why(why.title(), why.heading(), List.copyOf(steps));
+                })
+                .orElse(why);
+    }
+
+    private static Step step(Operation operation) {
+        String node = operation.servedBy() == null ? "" : " from " + operation.servedBy();
+        String what = operation.isRead()
+                ? operation.client() + " gets the current value" + node + ": "
+                        + operation.value().text()
+                : operation.text();
+        return new Step(
+                TimeSpan.seconds(operation.returnedNanos()),
+                operation.returnedNanos(),
+                operation.id(),
+                "All is well: " + what + ".");
+    }
+}

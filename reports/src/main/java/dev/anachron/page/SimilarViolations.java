@@ -1,0 +1,168 @@
+package dev.anachron.page;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.check.CountedErrors;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Measures;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.summary.PictureSubject.Kind;
+import dev.anachron.report.Judged;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds all operations with the same kind of error, so that pictures can mark each of them. */
+final class SimilarViolations {
+    private static final String DURABILITY = "durability";
+    private static final String DOUBLE_CLAIMS = "double-claims";
+
+    private SimilarViolations() {}
+
+    /**
+     * The numbers of these operations: lost writes, reads that went back in time, or else reads
+     * that returned an old value.
+     */
+    static List<Integer> of(Dossier dossier, @Nullable Focus focus) {
+        if (focus != null && focus.finding().checker().equals(DURABILITY)) {
+            return Durability.lost(dossier).stream().map(Operation::id).toList();
+        }
+        if (focus != null) {
+            Operation wrong = focus.wrong();
+            boolean twice = wrong != null && wrong.command() instanceof Command.PutIfAbsent;
+            Set<Integer> counted =
+                    counted(dossier, twice ? DOUBLE_CLAIMS : focus.finding().checker());
+            if (!counted.isEmpty()) {
+                return List.copyOf(counted);
+            }
+        }
+        if (focus != null && back(dossier, focus)) {
+            boolean alone = focus.finding().checker().equals("monotonic-reads");
+            return inversions(
+                    dossier.history().operations(),
+                    one -> (alone ? one.client().name() : "") + " "
+                            + one.command().key());
+        }
+        return stale(dossier);
+    }
+
+    /** The operations that such a measure counts; none for other measures and for promises. */
+    static Set<Integer> counted(Dossier dossier, String measure) {
+        return counting(measure)
+                .flatMap(one -> one.errors(dossier).stream())
+                .map(Operation::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** What led to the first of these errors. */
+    static Optional<List<Evidence>> example(Dossier dossier, String measure) {
+        return counting(measure).map(one -> one.example(dossier)).findFirst();
+    }
+
+    private static Stream<CountedErrors> counting(String measure) {
+        return Measures.ALL.stream()
+                .filter(one -> one.name().equals(measure))
+                .filter(CountedErrors.class::isInstance)
+                .map(CountedErrors.class::cast);
+    }
+
+    static Kind kind(Dossier dossier, Focus focus, Operation wrong) {
+        if (focus.finding().checker().equals("returned-items")) {
+            return Kind.RETURNED;
+        }
+        if (focus.finding().checker().equals(DOUBLE_CLAIMS)
+                || wrong.command() instanceof Command.PutIfAbsent) {
+            return Kind.TWICE;
+        }
+        if (focus.finding().checker().equals(DURABILITY)) {
+            return Kind.LOST;
+        }
+        if (Waits.isAbout(focus.finding().checker())) {
+            return Kind.WAITED;
+        }
+        if (wrong.command() instanceof Command.Transaction) {
+            return Kind.MIXED;
+        }
+        if (!wrong.isRead()) {
+            return Kind.LATE;
+        }
+        if (focus.finding().checker().equals("convergence")) {
+            return Kind.APART;
+        }
+        if (wrong.value() instanceof Value.Siblings && focus.missed() == null) {
+            return Kind.SEVERAL;
+        }
+        if (back(dossier, focus)) {
+            return Kind.BACK;
+        }
+        if (focus.missed() == null && stale(dossier).stream().noneMatch(id -> id == wrong.id())) {
+            return Kind.IMPOSSIBLE;
+        }
+        return Kind.OLD;
+    }
+
+    private static List<Integer> stale(Dossier dossier) {
+        return Staleness.of(dossier).stream()
+                .filter(ReadStaleness::stale)
+                .map(read -> read.read().id())
+                .toList();
+    }
+
+    /** The number of reads that went back in time, if this is the error in the run; otherwise 0. */
+    static long back(Judged judged, Subject subject) {
+        return Focus.of(judged, subject)
+                .filter(focus -> focus.wrong() != null && back(judged.dossier(), focus))
+                .map(focus -> Focus.highlights(judged.dossier(), focus).stale().size())
+                .orElse(0);
+    }
+
+    /** Whether the error is about reads that went back, not about lost writes. */
+    private static boolean back(Dossier dossier, Focus focus) {
+        return focus.finding().checker().equals("monotonic-reads")
+                || (focus.inverted() && stale(dossier).isEmpty());
+    }
+
+    /**
+     * The reads that returned an older value than another read that had ended before they began.
+     */
+    private static List<Integer> inversions(
+            List<Operation> operations, Function<Operation, String> among) {
+        List<Operation> reads = operations.stream()
+                .filter(one -> one.ok() && one.isRead() && !one.version().equals(Version.NONE))
+                .toList();
+        List<Operation> ended = reads.stream()
+                .sorted(Comparator.comparing(Operation::returnedNanos))
+                .toList();
+        SortedMap<String, Version> newest = new TreeMap<>();
+        List<Integer> inverted = new ArrayList<>();
+        int over = 0;
+        for (Operation read : reads) {
+            while (ended.get(over).returnedNanos() <= read.invokedNanos()
+                    && ended.get(over).id() != read.id()) {
+                Operation before = ended.get(over);
+                newest.merge(among.apply(before), before.version(), Version::max);
+                over++;
+            }
+            Version seen = newest.get(among.apply(read));
+            if (seen != null && read.version().precedes(seen)) {
+                inverted.add(read.id());
+            }
+        }
+        return inverted;
+    }
+}

@@ -1,0 +1,20 @@
+package dev.anachron.picture.chart;
+
+import dev.anachron.picture.chart.elections.ElectionTimesComparison;
+import dev.anachron.picture.chart.operations.SameMomentComparison;
+import dev.anachron.picture.chart.tradeoff.LatencyStalenessComparison;
+import dev.anachron.picture.chart.visibility.VisibilityComparison;
+
+import java.util.List;
+
+/** The catalogue of pictures that compare variants, in the order in which a report shows them. */
+public final class Comparisons {
+    public static final List<Comparison> ALL = List.of(
+            ElectionTimesComparison.whole(),
+            ElectionTimesComparison.near(),
+            new LatencyStalenessComparison(),
+            new VisibilityComparison(),
+            new SameMomentComparison());
+
+    private Comparisons() {}
+}

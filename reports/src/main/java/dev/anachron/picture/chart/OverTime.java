@@ -1,0 +1,46 @@
+package dev.anachron.picture.chart;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run;
+import dev.anachron.picture.model.Axis;
+import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.model.Scale;
+
+import java.util.List;
+
+/** Common parts of all charts over true time: the axis and the windows of the faults. */
+public final class OverTime {
+    private OverTime() {}
+
+    /** Seconds since the start of the run. */
+    public static double seconds(long atNanos) {
+        return atNanos / (double) SimTime.SECOND;
+    }
+
+    /** From the start of the run to its end. */
+    public static Axis axis(Run run) {
+        long end = Math.max(run.simulatedNanos(), SimTime.MILLI);
+        return new Axis.Numbers(Axis.Numbers.TIME, "s", Scale.LINEAR, 0, seconds(end));
+    }
+
+    /** A band for each fault, cut off at the end of the run. */
+    public static List<Figure.Band> bands(Run run) {
+        long end = Math.max(run.simulatedNanos(), SimTime.MILLI);
+        return run.faults().stream()
+                .filter(fault -> fault.atNanos() <= end)
+                .map(fault -> new Figure.Band(
+                        seconds(fault.atNanos()),
+                        seconds(Math.min(fault.untilNanos(), end)),
+                        fault.what()))
+                .toList();
+    }
+
+    /** The bands within a stretch of time, in seconds, and cut off at its ends. */
+    public static List<Figure.Band> bands(Run run, double from, double to) {
+        return bands(run).stream()
+                .filter(band -> band.to() > from && band.from() < to)
+                .map(band -> new Figure.Band(
+                        Math.max(from, band.from()), Math.min(to, band.to()), band.label()))
+                .toList();
+    }
+}

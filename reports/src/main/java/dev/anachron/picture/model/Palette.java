@@ -1,0 +1,45 @@
+package dev.anachron.picture.model;
+
+/**
+ * Assigns colours to roles, with the same meanings as on the rest of the page ({@code report.css}): vermilion for
+ * broken promises, yellow for faults, and blue only for the playhead. Everything else is black or grey. Numbered things
+ * also have green, purple, pink and olive, whose different lightness helps people with colour blindness.
+ */
+public final class Palette {
+    private Palette() {}
+
+    /** {@code 0xRRGGBB}, on white paper. */
+    public static int rgb(Role role) {
+        return switch (role) {
+            case VIOLATION -> 0xC24E00;
+            case FAULT -> 0xFFD21F;
+            case UPDATE, LEADER, MARK, FIRST -> 0x16191D;
+            case WRITE -> 0x59616B;
+            case READ, FRESH, OUTVOTED -> 0x9AA3AD;
+            case FAILED, SEVENTH -> 0xC3CAD2;
+            case DOWN, SIXTH -> 0x868E97;
+            case INDETERMINATE, THIRD -> 0x7B52AB;
+            case SECOND -> 0x009E73;
+            case FOURTH -> 0xCC79A7;
+            case FIFTH -> 0x999933;
+        };
+    }
+
+    /** {@code #rrggbb}, as style sheets write it. */
+    public static String hex(Role role) {
+        String digits = Integer.toHexString(rgb(role));
+        return "#" + "0".repeat(6 - digits.length()) + digits;
+    }
+
+    /** A colour for a picture in a page, whose style sheet has other shades for dark screens. */
+    public static String css(Role role) {
+        String name = switch (role) {
+            case VIOLATION -> "wrong";
+            case UPDATE, LEADER, MARK, FIRST -> "ink";
+            case WRITE -> "write";
+            case READ, FRESH, OUTVOTED -> "read";
+            default -> "";
+        };
+        return name.isEmpty() ? hex(role) : "var(--" + name + ", " + hex(role) + ")";
+    }
+}

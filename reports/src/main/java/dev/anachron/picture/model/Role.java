@@ -1,0 +1,77 @@
+package dev.anachron.picture.model;
+
+import java.util.List;
+
+/** The meaning of a colour. {@link Palette} assigns the colours. */
+public enum Role {
+    READ,
+    WRITE,
+    /** An operation that reads and writes at once: add, compare-and-set. */
+    UPDATE,
+    /** A read with a correct result. */
+    FRESH,
+    /** A broken promise, in the strongest colour of the picture. */
+    VIOLATION,
+    /** A fault of the scenario. */
+    FAULT,
+    /** An important detail that is not an error. */
+    MARK,
+    /** A node that still leads although it was voted out. */
+    OUTVOTED,
+    /** An operation that certainly had no effect. */
+    FAILED,
+    /** An operation of unknown outcome. */
+    INDETERMINATE,
+    /** A node that leads. */
+    LEADER,
+    /** A process that does not run. */
+    DOWN,
+    /** The first of several things that differ only in their number. */
+    FIRST,
+    SECOND,
+    THIRD,
+    FOURTH,
+    FIFTH,
+    SIXTH,
+    SEVENTH;
+
+    private static final List<Role> NUMBERED =
+            List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH);
+
+    /** The role for a number from 0. The eighth one has the colour of the first again. */
+    public static Role numbered(int number) {
+        return NUMBERED.get(number % NUMBERED.size());
+    }
+
+    /**
+     * Whether a smaller number has the same colour, so that another feature must distinguish them.
+     */
+    public static boolean repeats(int number) {
+        return number >= NUMBERED.size();
+    }
+
+    /** The name in listings and style sheets. */
+    public String text() {
+        return switch (this) {
+            case READ -> "read";
+            case WRITE -> "write";
+            case UPDATE -> "update";
+            case FRESH -> "fresh";
+            case VIOLATION -> "violation";
+            case FAULT -> "fault";
+            case MARK -> "mark";
+            case OUTVOTED -> "outvoted";
+            case FAILED -> "failed";
+            case INDETERMINATE -> "indeterminate";
+            case LEADER -> "leader";
+            case DOWN -> "down";
+            case FIRST -> "first";
+            case SECOND -> "second";
+            case THIRD -> "third";
+            case FOURTH -> "fourth";
+            case FIFTH -> "fifth";
+            case SIXTH -> "sixth";
+            case SEVENTH -> "seventh";
+        };
+    }
+}

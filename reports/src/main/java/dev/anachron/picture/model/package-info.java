@@ -1,0 +1,5 @@
+/** Pictures as data. */
+@NullMarked
+package dev.anachron.picture.model;
+
+import org.jspecify.annotations.NullMarked;

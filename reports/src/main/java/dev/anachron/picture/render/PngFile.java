@@ -1,0 +1,63 @@
+package dev.anachron.picture.render;
+
+import dev.anachron.codec.pack.Deflate;
+
+import java.awt.image.BufferedImage;
+import java.awt.image.DataBufferInt;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.zip.CRC32;
+
+/**
+ * Writes the PNG format (W3C, third edition) in its plainest form: 24-bit colour and the chunks IHDR,
+ * IDAT and IEND, without time or software. There is no palette: smooth edges give a chart more than 256 colours.
+ */
+final class PngFile {
+    private static final long SIGNATURE = 0x89504E470D0A1A0AL;
+
+    private PngFile() {}
+
+    /** The content of the file for an image that has one {@code int} per pixel. */
+    static byte[] bytes(BufferedImage image) {
+        try {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream(64 * 1024);
+            DataOutputStream out = new DataOutputStream(bytes);
+            out.writeLong(SIGNATURE);
+            chunk(out, "IHDR", header(image));
+            chunk(out, "IDAT", Deflate.picture(pixels(image), image.getWidth()));
+            chunk(out, "IEND", new byte[0]);
+            return bytes.toByteArray();
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory", e);
+        }
+    }
+
+    private static int[] pixels(BufferedImage image) {
+        return ((DataBufferInt) image.getRaster().getDataBuffer()).getData();
+    }
+
+    private static byte[] header(BufferedImage image) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(bytes);
+        out.writeInt(image.getWidth());
+        out.writeInt(image.getHeight());
+        // 8 bits a sample, true colour, deflate, adaptive filters, not interlaced.
+        out.write(new byte[] {8, 2, 0, 0, 0});
+        return bytes.toByteArray();
+    }
+
+    private static void chunk(DataOutputStream out, String type, byte[] content)
+            throws IOException {
+        byte[] name = type.getBytes(StandardCharsets.US_ASCII);
+        CRC32 sum = new CRC32();
+        sum.update(name);
+        sum.update(content);
+        out.writeInt(content.length);
+        out.write(name);
+        out.write(content);
+        out.writeInt((int) sum.getValue());
+    }
+}

@@ -1,0 +1,362 @@
+package dev.anachron.picture.summary;
+
+import dev.anachron.picture.diagram.SvgCanvas;
+import dev.anachron.picture.render.TextWidth;
+import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
+import dev.anachron.picture.summary.FilmRecords.Held;
+import dev.anachron.picture.summary.PictureSubject.Feat;
+import dev.anachron.player.Film;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Draws the state of each party during the panels, as a bar with text. */
+final class StateBars {
+    private static final double FONT = 13;
+
+    private final FilmRecords records;
+    private final KeyEvents keyEvents;
+    private final SvgCanvas canvas;
+    private final BrokenTimeAxis axis;
+    private final Lanes lanes;
+    private final double half;
+
+    private final List<Runnable> texts = new ArrayList<>();
+
+    /**
+     * What a bar shows.
+     *
+     * @param lock whether it is a client's lock, not the reign of a node
+     * @param feat the action of which the value tells; null for none
+     */
+    private record State(
+            String style,
+            String value,
+            boolean lock,
+            @Nullable Feat feat) {
+        State(String style, String value, boolean lock) {
+            this(style, value, lock, null);
+        }
+    }
+
+    StateBars(
+            FilmRecords records,
+            KeyEvents keyEvents,
+            SvgCanvas canvas,
+            BrokenTimeAxis axis,
+            Lanes lanes,
+            double half) {
+        this.records = records;
+        this.keyEvents = keyEvents;
+        this.canvas = canvas;
+        this.axis = axis;
+        this.lanes = lanes;
+        this.half = half;
+    }
+
+    void draw() {
+        for (int panel = 0; panel < axis.panels().size(); panel++) {
+            double from = axis.left().get(panel);
+            drawCuts(panel);
+            for (int party : lanes.y().keySet()) {
+                String line = "M" + SvgCanvas.number(from) + " " + SvgCanvas.number(lanes.of(party))
+                        + "h" + SvgCanvas.number(axis.width());
+                canvas.path("grid", line, "");
+                drawBars(panel, party);
+                drawTransactions(panel, party);
+                drawStops(panel, party);
+                drawGivingUp(panel, party);
+            }
+        }
+    }
+
+    /** Draws the cut network while it lasts. */
+    private void drawCuts(int panel) {
+        Panel one = axis.panels().get(panel);
+        for (Film.Fault fault : lanes.cuts()) {
+            if (fault.atNanos() < one.toNanos() && fault.untilNanos() > one.fromNanos()) {
+                double from = axis.x(panel, fault.atNanos());
+                tape(from, axis.x(panel, fault.untilNanos()), lanes.cutY());
+            }
+        }
+    }
+
+    /** Draws the texts, above everything that crosses the bars. */
+    void drawTexts() {
+        texts.forEach(Runnable::run);
+    }
+
+    private void tape(double from, double to, double y) {
+        String line = "M" + SvgCanvas.number(from) + " " + SvgCanvas.number(y) + "H"
+                + SvgCanvas.number(to);
+        canvas.path("tape", line, "");
+        canvas.path("tape dark", line, "");
+    }
+
+    /** Draws the times in which a party is down or paused. */
+    private void drawStops(int panel, int party) {
+        Panel one = axis.panels().get(panel);
+        for (Film.Fault fault : records.film().faults()) {
+            boolean meets = fault.atNanos() < one.toNanos() && fault.untilNanos() > one.fromNanos();
+            if (FaultLabels.stops(fault) && meets && fault.parties().contains(party)) {
+                double from = axis.x(panel, fault.atNanos());
+                double to = axis.x(panel, fault.untilNanos());
+                tape(from, to, lanes.of(party));
+                String word = FaultLabels.state(fault);
+                if (to - from > TextWidth.bold(word, FONT)) {
+                    canvas.text("b halo", "middle", (from + to) / 2, lanes.of(party) - 8, word);
+                }
+            }
+        }
+    }
+
+    /** Writes on a client's line that it got no answer. */
+    private void drawGivingUp(int panel, int party) {
+        boolean waited = keyEvents.subject().kind() == PictureSubject.Kind.WAITED;
+        keyEvents.calls().stream()
+                .filter(one -> one.client() == party && !one.ok() && !one.isTransaction())
+                .filter(one -> axis.panel(one.returnedNanos()) == panel)
+                .limit(1)
+                .forEach(one -> texts.add(() -> canvas.text(
+                        waited ? "b w halo" : "b halo",
+                        "middle",
+                        axis.left().get(panel) + axis.width() / 2,
+                        lanes.of(party) + 4.5,
+                        one.refused() ? "refused" : "no answer")));
+    }
+
+    private void drawBars(int panel, int party) {
+        Panel one = axis.panels().get(panel);
+        List<Held> held = records.held(party, keyEvents.key(), one.fromNanos(), one.toNanos());
+        List<Long> cuts = new ArrayList<>(cuts(one, party, held));
+        for (int i = 0; i + 1 < cuts.size(); i++) {
+            long from = cuts.get(i);
+            int next = i + 1;
+            State state = state(party, held, from, cuts.get(next));
+            while (next + 1 < cuts.size()
+                    && isStopped(party, from, cuts.get(i + 1))
+                            == isStopped(party, cuts.get(next), cuts.get(next + 1))
+                    && state.equals(state(party, held, cuts.get(next), cuts.get(next + 1)))) {
+                next++;
+            }
+            if (!state.style().isEmpty()) {
+                boolean stopped = isStopped(party, from, cuts.get(next));
+                drawBar(
+                        state,
+                        late(panel, party),
+                        axis.x(panel, from),
+                        axis.x(panel, cuts.get(next)),
+                        lanes.of(party),
+                        stopped);
+            }
+            i = next - 1;
+        }
+    }
+
+    /** A transaction is a bar as long as it lasts, with what it read and wrote. */
+    private void drawTransactions(int panel, int party) {
+        Panel one = axis.panels().get(panel);
+        for (DrawnOperation call : keyEvents.calls()) {
+            if (call.client() != party
+                    || !call.isTransaction()
+                    || !call.meets(one.fromNanos(), one.toNanos())) {
+                continue;
+            }
+            double from = axis.x(panel, call.invokedNanos());
+            double to = axis.x(panel, call.returnedNanos());
+            canvas.rect(
+                    "has",
+                    new SvgCanvas.Box(from, lanes.of(party) - half, to - from, 2 * half),
+                    call.command().text());
+            boolean wrong = call.id() == keyEvents.subject().wrong()
+                    && keyEvents.subject().kind() == PictureSubject.Kind.MIXED;
+            boolean waits = !one.has(call.returnedNanos());
+            List<String> words = waits
+                    ? List.of("waits")
+                    : call.ok() ? Captions.seen(call) : List.of("no answer");
+            String style = wrong ? "b w" : "b";
+            double y = lanes.of(party) + 4.5;
+            String inside = words.stream()
+                    .filter(text -> TextWidth.bold(text, FONT) + 8 < to - from)
+                    .findFirst()
+                    .orElse("");
+            if (!inside.isEmpty()) {
+                texts.add(() -> canvas.text(style + " over", "middle", (from + to) / 2, y, inside));
+                continue;
+            }
+            double right = axis.left().get(panel) + axis.width() - to;
+            double left = from - axis.left().get(panel);
+            boolean after = right >= left;
+            words.stream()
+                    .filter(text -> TextWidth.bold(text, FONT) + 8 < Math.max(left, right))
+                    .findFirst()
+                    .ifPresent(text -> texts.add(() -> canvas.text(
+                            style + " halo",
+                            after ? "start" : "end",
+                            after ? to + 5 : from - 5,
+                            y,
+                            text)));
+        }
+    }
+
+    private SortedSet<Long> cuts(Panel panel, int party, List<Held> held) {
+        SortedSet<Long> cuts = new TreeSet<>(List.of(panel.fromNanos(), panel.toNanos()));
+        held.forEach(one -> cuts.add(one.fromNanos()));
+        keyEvents.subject().feats().forEach(feat -> cuts.add(feat.atNanos()));
+        for (Film.Reign reign : records.film().reigns()) {
+            if (reign.party() == party) {
+                cuts.addAll(List.of(reign.fromNanos(), reign.toNanos(), reign.outvotedNanos()));
+            }
+        }
+        for (Film.Fault fault : records.film().faults()) {
+            if (FaultLabels.stops(fault) && fault.parties().contains(party)) {
+                cuts.addAll(List.of(fault.atNanos(), fault.untilNanos()));
+            }
+        }
+        for (Film.Tenure tenure : records.film().tenures()) {
+            if (tenure.party() == party) {
+                cuts.addAll(List.of(tenure.fromNanos(), tenure.toNanos()));
+            }
+        }
+        cuts.removeIf(at -> !panel.has(at));
+        return cuts;
+    }
+
+    private State state(int party, List<Held> held, long fromNanos, long toNanos) {
+        long at = fromNanos + (toNanos - fromNanos) / 2;
+        Feat feat = keyEvents.subject().feats().stream()
+                .filter(one -> !one.decided().isEmpty() && one.atNanos() <= at)
+                .filter(one -> one.node().equals(records.name(party)))
+                .reduce((earlier, later) -> later)
+                .orElse(null);
+        if (feat != null) {
+            return new State("has", feat.decided(), false, feat);
+        }
+        String value = held.stream()
+                .filter(one -> one.fromNanos() <= at && one.toNanos() > at)
+                .map(keyEvents::item)
+                .findFirst()
+                .orElse("");
+        for (Film.Reign reign : records.film().reigns()) {
+            if (reign.party() == party && reign.fromNanos() <= at && reign.toNanos() > at) {
+                return new State(reign.outvotedNanos() <= at ? "believes" : "leads", value, false);
+            }
+        }
+        if (records.isClient(party)) {
+            return new State(holds(party, at), "", true);
+        }
+        return new State(value.isEmpty() || !asked(party, at) ? "" : "has", value, false);
+    }
+
+    /**
+     * Whether a node without the newest value was asked. Followers always lag behind a leader, so
+     * their values matter only then.
+     */
+    private boolean asked(int party, long atNanos) {
+        int panel = axis.panel(atNanos);
+        return records.film().reigns().isEmpty()
+                || keyEvents.calls().stream()
+                        .filter(one -> one.servedBy() == party)
+                        .anyMatch(one -> panel >= 0
+                                && one.meets(
+                                        axis.panels().get(panel).fromNanos(),
+                                        axis.panels().get(panel).toNanos()));
+    }
+
+    /** Whether a client has a lock, or goes on as if it had. */
+    private String holds(int party, long atNanos) {
+        List<Film.Tenure> past = records.film().tenures().stream()
+                .filter(one -> one.party() == party && one.fromNanos() <= atNanos)
+                .toList();
+        if (past.isEmpty()) {
+            return "";
+        }
+        Film.Tenure last = past.get(past.size() - 1);
+        boolean late = keyEvents
+                .wrong()
+                .filter(one -> one.client() == party && one.returnedNanos() >= atNanos)
+                .filter(one -> keyEvents.subject().kind() == PictureSubject.Kind.LATE)
+                .filter(one -> records.film().tenures().stream()
+                        .filter(other -> other.party() == party)
+                        .noneMatch(other -> other.fromNanos() > last.fromNanos()
+                                && other.fromNanos() < one.invokedNanos()))
+                .isPresent();
+        return last.toNanos() > atNanos ? "leads" : late ? "believes" : "";
+    }
+
+    private boolean isStopped(int party, long fromNanos, long toNanos) {
+        return records.film().faults().stream()
+                .filter(FaultLabels::stops)
+                .filter(one -> one.parties().contains(party))
+                .anyMatch(one -> one.atNanos() < toNanos && one.untilNanos() > fromNanos);
+    }
+
+    /**
+     * Why a node could not give the newer value: {@code 7 comes 16 ms later}. Empty in other
+     * panels than that of the wrong answer.
+     */
+    private String late(int panel, int party) {
+        DrawnOperation wrong = keyEvents
+                .wrong()
+                .filter(one -> keyEvents.subject().kind().ofRead())
+                .orElse(null);
+        String missed = keyEvents.missed().map(ValuePropagation::value).orElse("");
+        if (wrong == null || missed.isEmpty() || axis.panel(wrong.returnedNanos()) != panel) {
+            return "";
+        }
+        return new ValuePropagation(records, wrong.key())
+                .next(party, axis.panels().get(panel).toNanos())
+                .filter(one -> one.value().equals(missed))
+                .map(one -> Captions.brief(missed) + " comes "
+                        + FaultLabels.span(one.fromNanos() - wrong.returnedNanos()) + " later")
+                .orElse("");
+    }
+
+    private void drawBar(
+            State state, String late, double from, double to, double y, boolean stopped) {
+        canvas.rect(
+                state.style(),
+                new SvgCanvas.Box(from, y - half, Math.max(1, to - from), 2 * half),
+                "");
+        if (stopped) {
+            return; // the sign for the fault takes this place
+        }
+        String value = state.feat() == null ? Captions.brief(state.value()) : state.value();
+        for (String text : texts(state, value, late)) {
+            if (TextWidth.bold(text, FONT) + 8 < to - from) {
+                boolean wrong = state.feat() != null && !state.feat().wrong().isEmpty();
+                String style =
+                        state.style().equals("leads") ? "b on" : wrong ? "b w over" : "b over";
+                texts.add(() -> canvas.text(style, "middle", (from + to) / 2, y + 4.5, text));
+                break;
+            }
+        }
+    }
+
+    private static List<String> texts(State state, String value, String late) {
+        String style = state.style();
+        if (state.feat() != null) {
+            return List.of("decided " + value, value);
+        }
+        if (value.isEmpty()) {
+            boolean lock = state.lock();
+            return switch (style) {
+                case "leads" -> lock ? List.of("has the lock", "lock") : List.of("leads");
+                case "believes" ->
+                    List.of(
+                            lock ? "believes it has the lock" : "believes it leads",
+                            lock ? "lock is over" : "");
+                default -> List.of();
+            };
+        }
+        String has = "has " + value;
+        return switch (style) {
+            case "leads" -> List.of("leads, " + has, has, value);
+            case "believes" -> List.of("believes it leads, " + has, has, value);
+            default ->
+                late.isEmpty() ? List.of(has, value) : List.of(has + "; " + late, has, value);
+        };
+    }
+}

@@ -1,0 +1,63 @@
+package dev.anachron.player;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.base.Description;
+import dev.anachron.report.DescriptionParts;
+import dev.anachron.report.DescriptionParts.Assignment;
+import dev.anachron.report.DescriptionParts.Request;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The content of a log's entry, with the short texts for its cell in a picture. */
+public record EntryLabel(Described content, String text) implements Described {
+    private static final String WRITE = new Command.Write("", 0).function();
+    private static final String ADD = new Command.Add("", 0).function();
+
+    EntryLabel(Described content) {
+        this(content, content.text());
+    }
+
+    /** Entries of a stored trace have only their descriptions, so nothing else may count. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof EntryLabel label && text.equals(label.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
+    }
+
+    @Override
+    public void describe(Description to) {
+        content.describe(to);
+    }
+
+    /** The protocol's own number for the entry, such as Zab's {@code 8:1}; empty for none. */
+    public String id() {
+        List<Described> parts = DescriptionParts.of(content);
+        return DescriptionParts.text(parts.subList(0, Math.max(0, request(parts))));
+    }
+
+    /** The command without any numbers before it: {@code x=1} for a write, {@code x +1} for an addition. */
+    public String brief() {
+        List<Described> parts = DescriptionParts.of(content);
+        List<Described> command = parts.subList(request(parts) + 1, parts.size());
+        String function = command.size() < 2 ? "" : command.get(0).text();
+        if (function.equals(ADD) && command.get(1) instanceof Assignment sum) {
+            return sum.key() + (sum.number() < 0 ? " " : " +") + sum.number();
+        }
+        return DescriptionParts.text(
+                command.subList(function.equals(WRITE) ? 1 : 0, command.size()));
+    }
+
+    /** The place of the request's number if the entry begins with it, or has it after its own; otherwise -1. */
+    private static int request(List<Described> parts) {
+        return IntStream.range(0, Math.min(2, parts.size()))
+                .filter(place -> parts.get(place) instanceof Request)
+                .findFirst()
+                .orElse(-1);
+    }
+}

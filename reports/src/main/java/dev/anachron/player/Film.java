@@ -1,0 +1,183 @@
+package dev.anachron.player;
+
+import dev.anachron.trace.FaultType;
+
+import java.util.List;
+
+/**
+ * A variant's run in the form that the page's player needs. Times are nanoseconds of true time. In
+ * a column of differences, each number after the first is the difference to the one before, which
+ * compresses well. Texts are numbers of the table {@code words}; -1 means none.
+ *
+ * @param variant the name of the variant
+ * @param anchor the anchor of its section of the page
+ * @param endNanos the end of the run
+ * @param windows the stretches whose events are included; one for the whole run if it is short
+ * @param parties the parties, nodes first
+ * @param words every text once
+ * @param kinds the kinds of events by number
+ * @param events the events in order
+ * @param messages the messages
+ * @param operations the clients' operations
+ * @param faults the faults
+ * @param reigns the times in which a node believed that it led
+ * @param tenures the times in which a client had a lock, according to the lock service
+ * @param story the sentences that explain a violation; empty for none
+ * @param moments the moments of interest, in the order of time
+ * @param again how to repeat the run
+ * @param interior the states of the nodes
+ */
+public record Film(
+        String variant,
+        String anchor,
+        long endNanos,
+        List<Window> windows,
+        List<Party> parties,
+        List<String> words,
+        List<String> kinds,
+        Events events,
+        Messages messages,
+        Operations operations,
+        List<Fault> faults,
+        List<Reign> reigns,
+        List<Tenure> tenures,
+        List<Sentence> story,
+        List<Moment> moments,
+        Again again,
+        NodeStates interior) {
+
+    /**
+     * A stretch whose events are all included.
+     *
+     * @param firstEvent the number of its first event in the whole run
+     * @param events the number of its events
+     */
+    public record Window(long fromNanos, long toNanos, long firstEvent, long events) {}
+
+    public record Party(String name, boolean client) {}
+
+    /**
+     * The events.
+     *
+     * @param at their times, as differences
+     * @param kind the numbers of their kinds
+     * @param party the party; -1 for none
+     * @param text the event in words; none for messages, which have their own text
+     * @param link the row of the message, the number of the operation, or the row of the fault; -1
+     *     for other events
+     * @param stops the rows of the events after which a process did not run; not a column
+     */
+    public record Events(
+            Numbers at, Numbers kind, Numbers party, Numbers text, Numbers link, Numbers stops) {}
+
+    /**
+     * The messages. A copy has a row of its own.
+     *
+     * @param number its {@code id} in the trace; copies share it
+     * @param type the name of its kind
+     * @param text the message
+     * @param sent the sending times, as differences
+     * @param arrived the time from the sending to the arrival; -1 if it did not arrive
+     * @param ended the time from the sending until it was handled or lost; -1 if it was still under
+     *     way at the end
+     * @param fate 0 for delivered, 1 for lost, 2 for under way at the end, 3 for a delivered copy
+     * @param why the cause of a loss; none if it was not lost
+     */
+    public record Messages(
+            Numbers number,
+            Numbers type,
+            Numbers text,
+            Numbers from,
+            Numbers to,
+            Numbers sent,
+            Numbers arrived,
+            Numbers ended,
+            Numbers fate,
+            Numbers why) {}
+
+    /**
+     * The clients' operations, in the order of their numbers.
+     *
+     * @param id the number in the history
+     * @param invoked the start, as differences
+     * @param returned the duration; -1 if it never returned
+     * @param outcome in Jepsen's words: {@code ok}, {@code fail}, {@code info}
+     * @param call the command
+     * @param brief the command in short
+     * @param argument the value that it writes, adds or removes; none for other commands
+     * @param many 1 if the answer to a read, or else the argument, has several items; otherwise 0
+     * @param result the answer; none for commands without one
+     * @param key the object
+     * @param servedBy the node that answered; -1 for none
+     * @param kind 0 for a read, 1 for a change
+     * @param mark 0 for none, 1 for an old value, 2 for the write that it missed, 3 for another
+     *     part of the proof
+     */
+    public record Operations(
+            Numbers id,
+            Numbers client,
+            Numbers invoked,
+            Numbers returned,
+            Numbers outcome,
+            Numbers call,
+            Numbers brief,
+            Numbers argument,
+            Numbers many,
+            Numbers result,
+            Numbers key,
+            Numbers servedBy,
+            Numbers kind,
+            Numbers mark) {}
+
+    /**
+     * The faults.
+     *
+     * @param splits whether it divided the parties into groups
+     * @param bit whether the fault had an effect
+     * @param number its number among the faults of the scenario, from 1; 0 if it has none
+     */
+    public record Fault(
+            long atNanos,
+            long untilNanos,
+            String what,
+            FaultType type,
+            boolean splits,
+            List<Integer> parties,
+            boolean bit,
+            int number) {}
+
+    /**
+     * A time in which a node believed that it led.
+     *
+     * @param outvotedNanos the time from which a later leader existed; the end if there was none
+     * @param era {@code term 3}
+     */
+    public record Reign(int party, long fromNanos, long toNanos, long outvotedNanos, String era) {}
+
+    /** A time in which a client had a lock. */
+    public record Tenure(String lock, int party, long token, long fromNanos, long toNanos) {}
+
+    /**
+     * How to repeat the run with changes.
+     *
+     * @param scenario the scenario's name
+     * @param command the command that runs all variants of the scenario
+     * @param changes the changes of this variant, each as {@code path: value}
+     */
+    public record Again(String scenario, String command, List<String> changes) {}
+
+    /**
+     * A sentence of the explanation.
+     *
+     * @param operation the operation that it is about; -1 for none
+     * @param parties the names of the parties that it is about, the one that acted first
+     */
+    public record Sentence(long atNanos, int operation, String text, List<String> parties) {}
+
+    /**
+     * A moment of interest.
+     *
+     * @param kind {@code violation}, {@code fault}, {@code heal} or {@code leader}
+     */
+    public record Moment(long atNanos, String kind, String text) {}
+}

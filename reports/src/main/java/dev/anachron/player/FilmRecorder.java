@@ -1,0 +1,209 @@
+package dev.anachron.player;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.picture.diagram.HoldSpan;
+import dev.anachron.picture.diagram.LeaderSpan;
+import dev.anachron.player.Film.Fault;
+import dev.anachron.player.Film.Moment;
+import dev.anachron.player.Film.Party;
+import dev.anachron.player.Film.Reign;
+import dev.anachron.player.Film.Tenure;
+import dev.anachron.player.Film.Window;
+import dev.anachron.report.Judged;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Makes the film of a run. The first pass over the events finds the moments to show, the second
+ * records them.
+ */
+public final class FilmRecorder {
+    static final List<String> KINDS = List.of(
+            "sent",
+            "delivered",
+            "dropped",
+            "timer",
+            "saved",
+            "noted",
+            "invoked",
+            "completed",
+            "process",
+            "clock",
+            "fault-began",
+            "fault-ended");
+
+    private final Judged judged;
+    private final Highlights cues;
+    private final WordTable words = new WordTable();
+    private final List<Party> parties = new ArrayList<>();
+    private final Map<NodeId, Integer> places = new LinkedHashMap<>();
+
+    private FilmRecorder(Judged judged, Highlights cues) {
+        this.judged = judged;
+        this.cues = cues;
+    }
+
+    /** The film of a run. */
+    public static Recording record(Judged judged, Highlights cues) {
+        FilmRecorder camera = new FilmRecorder(judged, cues);
+        return new Recording(camera.film(), judged.run().history(), camera.words);
+    }
+
+    /** The windows that the film will have, for code that watches the nodes in the meantime. */
+    public static List<Window> windows(Judged judged, List<Moment> violations, long events) {
+        return windows(judged.run(), moments(judged, violations), events);
+    }
+
+    private static List<Window> windows(Run run, List<Moment> moments, long events) {
+        return Windows.of(run.trace().events(), run.simulatedNanos(), moments, events);
+    }
+
+    private Film film() {
+        Run run = judged.run();
+        castParties();
+        List<Moment> moments = moments(judged, cues.violations());
+        List<Window> windows = windows(run, moments, cues.events());
+        EventRows events = new EventRows(
+                words,
+                this::place,
+                judged.run().faults().stream().map(FaultReport::number).toList());
+        events.read(run.trace().events(), windows);
+        OperationRows operations = new OperationRows(words, this::place, cues.marks());
+        operations.read(run.history(), windows);
+        NodeStates interior = new NodeStateRecorder(this::place).of(run, windows, words);
+        return new Film(
+                judged.variant().name(),
+                cues.anchor(),
+                run.simulatedNanos(),
+                windows,
+                List.copyOf(parties),
+                words.words(),
+                KINDS,
+                events.events(),
+                events.messages(),
+                operations.rows(),
+                faults(),
+                reigns(),
+                tenures(),
+                cues.story(),
+                moments,
+                cues.again(),
+                interior);
+    }
+
+    private void castParties() {
+        Setup setup = judged.variant().setup();
+        SortedSet<NodeId> clients = new TreeSet<>();
+        setup.clients().forEach(client -> clients.add(client.settings().id()));
+        judged.run().history().operations().forEach(operation -> clients.add(operation.client()));
+        setup.cluster().nodes().forEach(node -> cast(node, false));
+        clients.forEach(client -> cast(client, true));
+    }
+
+    /**
+     * The number of a party. Parties that are neither nodes nor clients get theirs when they first
+     * appear.
+     */
+    private int place(NodeId party) {
+        return cast(party, false);
+    }
+
+    private int cast(NodeId party, boolean client) {
+        return places.computeIfAbsent(party, unused -> {
+            parties.add(new Party(party.name(), client));
+            return parties.size() - 1;
+        });
+    }
+
+    /**
+     * Faults in the order of their first strikes. This is the scenario's order only without a
+     * nemesis and recurring faults.
+     */
+    private List<Fault> faults() {
+        return judged.run().faults().stream()
+                .map(fault -> new Fault(
+                        fault.atNanos(),
+                        fault.untilNanos(),
+                        fault.what(),
+                        fault.type(),
+                        splits(fault),
+                        fault.parties().stream().map(this::place).toList(),
+                        fault.hadEffect(),
+                        number(fault)))
+                .toList();
+    }
+
+    private boolean splits(FaultReport fault) {
+        List<Setup.PlannedFault> planned = judged.variant().setup().faults();
+        return fault.planned() < planned.size()
+                && planned.get(fault.planned()).fault().splits();
+    }
+
+    private int number(FaultReport fault) {
+        int written = judged.variant().setup().faults().size();
+        return judged.variant().drawn().isNothing() && fault.number() < written
+                ? fault.number() + 1
+                : 0;
+    }
+
+    private List<Reign> reigns() {
+        Trace trace = judged.run().trace();
+        List<LeaderSpan> spans =
+                LeaderSpan.of(judged.dossier().timeline(), judged.run().simulatedNanos());
+        String era = Roles.era(trace);
+        return spans.stream()
+                .map(span -> new Reign(
+                        place(span.node()),
+                        span.span().fromNanos(),
+                        span.span().toNanos(),
+                        Math.min(
+                                span.outvotedNanos(spans, trace.shards()),
+                                span.span().toNanos()),
+                        era + " " + span.epoch()))
+                .toList();
+    }
+
+    private List<Tenure> tenures() {
+        return HoldSpan.of(judged.run().trace(), judged.run().simulatedNanos()).stream()
+                .map(hold -> new Tenure(
+                        hold.lock(),
+                        place(hold.client()),
+                        hold.token(),
+                        hold.span().fromNanos(),
+                        hold.span().toNanos()))
+                .toList();
+    }
+
+    private static List<Moment> moments(Judged judged, List<Moment> violations) {
+        List<Moment> moments = new ArrayList<>(violations);
+        judged.run().faults().forEach(fault -> {
+            moments.add(new Moment(fault.atNanos(), "fault", "begins: " + fault.what()));
+            if (fault.untilNanos() < judged.run().simulatedNanos()) {
+                moments.add(new Moment(fault.untilNanos(), "heal", "ends: " + fault.what()));
+            }
+        });
+        judged.run()
+                .trace()
+                .of(Noted.class)
+                .filter(noted -> Roles.leads(noted.fact()))
+                .forEach(noted -> moments.add(new Moment(
+                        noted.atNanos(),
+                        "leader",
+                        noted.node() + " is " + Roles.told((Fact.Role) noted.fact()))));
+        moments.sort(Comparator.comparing(Moment::atNanos));
+        return List.copyOf(moments);
+    }
+}

@@ -1,0 +1,156 @@
+package dev.anachron.player;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.player.Film.Messages;
+import dev.anachron.spi.Message;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Records the messages that were sent, handled or lost within the windows. */
+final class MessageRows {
+    private static final int NONE = -1;
+    private static final int DELIVERED = 0;
+    private static final int LOST = 1;
+    private static final int UNDER_WAY = 2;
+    private static final int ONCE_MORE = 3;
+
+    private final WordTable words;
+    private final ToIntFunction<NodeId> place;
+    /** For each message under way, by its number: its row, or its sending time if it has none. */
+    private final Map<Long, Begun> begun = new LinkedHashMap<>();
+
+    private final Column number = new Column();
+    private final Column type = new Column();
+    private final Column text = new Column();
+    private final Column from = new Column();
+    private final Column to = new Column();
+    private final Column sent = new Column();
+    private final Column arrived = new Column();
+    private final Column ended = new Column();
+    private final Column fate = new Column();
+    private final Column why = new Column();
+
+    /** The message that was read last. A broadcast sends the same one to every node. */
+    private @Nullable Message last;
+
+    private int lastType;
+    private int lastText;
+
+    private record Begun(long sentNanos, int row) {}
+
+    private record Envelope(long id, NodeId from, NodeId to, Message message) {}
+
+    MessageRows(WordTable words, ToIntFunction<NodeId> place) {
+        this.words = words;
+        this.place = place;
+    }
+
+    /** The row of the message that an event is about; -1 for none. */
+    int row(TraceEvent event, boolean kept) {
+        if (event instanceof Sent one) {
+            int row = kept
+                    ? begin(
+                            new Envelope(one.id(), one.from(), one.to(), one.message()),
+                            one.atNanos())
+                    : NONE;
+            begun.put(one.id(), new Begun(one.atNanos(), row));
+            return row;
+        }
+        if (event instanceof Delivered one) {
+            Envelope envelope = new Envelope(one.id(), one.from(), one.to(), one.message());
+            int row = ending(envelope, kept, one.arrivedNanos());
+            if (row >= 0) {
+                end(row, one.atNanos(), fate.get(row) == ONCE_MORE ? ONCE_MORE : DELIVERED);
+                arrived.set(row, one.arrivedNanos() - sent.get(row));
+            }
+            return row;
+        }
+        if (event instanceof Dropped one) {
+            Envelope envelope = new Envelope(one.id(), one.from(), one.to(), one.message());
+            int row = ending(envelope, kept, one.atNanos());
+            if (row >= 0) {
+                end(row, one.atNanos(), LOST);
+                why.set(row, words.number(one.why()));
+            }
+            return row;
+        }
+        return NONE;
+    }
+
+    /**
+     * The row of a message that ends. If it has already ended, this is a copy, which gets a row of
+     * its own.
+     */
+    private int ending(Envelope envelope, boolean kept, long arrivedNanos) {
+        Begun begin = begun.get(envelope.id);
+        if (begin != null && begin.row >= 0) {
+            boolean first = fate.get(begin.row) == UNDER_WAY;
+            return first || !kept ? (first ? begin.row : NONE) : copy(envelope, begin.sentNanos);
+        }
+        begun.remove(envelope.id); // it has no row, and only a copy would need the time again
+        if (!kept) {
+            return NONE;
+        }
+        int row = begin(envelope, begin == null ? arrivedNanos : begin.sentNanos);
+        if (begin != null) {
+            begun.put(envelope.id, new Begun(begin.sentNanos, row));
+        }
+        return row;
+    }
+
+    private int copy(Envelope envelope, long sentNanos) {
+        int row = begin(envelope, sentNanos);
+        fate.set(row, ONCE_MORE);
+        return row;
+    }
+
+    private int begin(Envelope envelope, long sentNanos) {
+        read(envelope.message);
+        number.add(envelope.id);
+        type.add(lastType);
+        text.add(lastText);
+        from.add(place.applyAsInt(envelope.from));
+        to.add(place.applyAsInt(envelope.to));
+        sent.add(sentNanos);
+        arrived.add(NONE);
+        ended.add(NONE);
+        fate.add(UNDER_WAY);
+        why.add(WordTable.NONE);
+        return sent.size() - 1;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // comparing contents would take as long as reading them
+    private void read(Message message) {
+        if (message == last) {
+            return;
+        }
+        lastType = words.number(message.type());
+        lastText = words.number(message.text());
+        last = message;
+    }
+
+    private void end(int row, long atNanos, int how) {
+        ended.set(row, atNanos - sent.get(row));
+        fate.set(row, how);
+    }
+
+    Messages rows() {
+        return new Messages(
+                number.numbers(),
+                type.numbers(),
+                text.numbers(),
+                from.numbers(),
+                to.numbers(),
+                sent.numbers().differences(),
+                arrived.numbers(),
+                ended.numbers(),
+                fate.numbers(),
+                why.numbers());
+    }
+}

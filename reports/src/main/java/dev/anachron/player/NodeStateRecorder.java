@@ -1,0 +1,139 @@
+package dev.anachron.player;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards.Shard;
+import dev.anachron.check.order.WriteOrder;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.player.Film.Window;
+import dev.anachron.player.NodeStates.Grip;
+import dev.anachron.trace.Clocks;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+
+/** Records the states of the nodes as a film's {@link NodeStates}. */
+final class NodeStateRecorder {
+    private final ToIntFunction<NodeId> place;
+
+    NodeStateRecorder(ToIntFunction<NodeId> place) {
+        this.place = place;
+    }
+
+    NodeStates of(Run run, List<Window> windows, WordTable words) {
+        RecordingWindows shots = new RecordingWindows(windows);
+        Clocks clocks = new Clocks();
+        StateRows states = new StateRows(shots, words);
+        LogRows logs = new LogRows(shots, words);
+        HoldingRows holdings = new HoldingRows(shots, words, orders(run.trace()));
+        LeaseRows leases = new LeaseRows(shots, words, clocks);
+        for (TraceEvent event : run.trace().events()) {
+            clocks.take(event);
+            states.take(event);
+            logs.take(event);
+            holdings.take(event);
+        }
+        states.read(run.states());
+        leases.read(run.states());
+        logs.end();
+        List<NodeStates.Steps> fields = states.rows(place);
+        List<NodeStates.Log> entries = logs.logs(place);
+        List<NodeStates.Steps> marks = logs.marks(place);
+        List<NodeStates.Holding> held = holdings.rows(place);
+        return new NodeStates(
+                fields,
+                entries,
+                marks,
+                held,
+                entries(entries, words),
+                versions(held, words),
+                leases.rows(place),
+                ClockRows.of(clocks, place),
+                grips(run.faults()));
+    }
+
+    private static NodeStates.Entries entries(List<NodeStates.Log> logs, WordTable words) {
+        Column text = new Column();
+        Column id = new Column();
+        Column brief = new Column();
+        for (long word : used(logs.stream().map(NodeStates.Log::entry).toList())) {
+            EntryLabel label = words.source(word, EntryLabel.class);
+            String own = label.id();
+            text.add(word);
+            id.add(own.isEmpty() ? WordTable.NONE : words.number(own));
+            brief.add(words.number(label.brief()));
+        }
+        return new NodeStates.Entries(text.numbers(), id.numbers(), brief.numbers());
+    }
+
+    private static NodeStates.Versions versions(
+            List<NodeStates.Holding> holdings, WordTable words) {
+        Column text = new Column();
+        Column position = new Column();
+        Column epoch = new Column();
+        Column count = new Column();
+        for (long word : used(holdings.stream().map(NodeStates.Holding::version).toList())) {
+            HeldVersions held = words.source(word, HeldVersions.class);
+            text.add(word);
+            position.add(held.newest().position());
+            epoch.add(held.newest().epoch());
+            count.add(held.versions().size());
+        }
+        return new NodeStates.Versions(
+                text.numbers(), position.numbers(), epoch.numbers(), count.numbers());
+    }
+
+    /** The different words in these columns. */
+    private static SortedSet<Long> used(List<Numbers> columns) {
+        SortedSet<Long> used = new TreeSet<>();
+        for (Numbers column : columns) {
+            for (int row = 0; row < column.size(); row++) {
+                used.add(column.get(row));
+            }
+        }
+        used.remove((long) WordTable.NONE);
+        return used;
+    }
+
+    /** The order of writes at each node. Every shard has its own. */
+    private static Function<NodeId, WriteOrder> orders(Trace trace) {
+        if (!trace.shards().divided()) {
+            WriteOrder order = WriteOrder.of(trace);
+            return node -> order;
+        }
+        Map<Shard, WriteOrder> orders = new LinkedHashMap<>();
+        trace.shards().all().forEach(shard -> orders.put(shard, WriteOrder.of(trace.of(shard))));
+        WriteOrder ofRouters = WriteOrder.of(Trace.NONE);
+        return node -> orders.getOrDefault(trace.shards().of(node), ofRouters);
+    }
+
+    private List<Grip> grips(List<FaultReport> faults) {
+        List<Grip> rows = new ArrayList<>();
+        for (int row = 0; row < faults.size(); row++) {
+            if (!faults.get(row).links().isEmpty()) {
+                rows.add(grip(row, faults.get(row).links()));
+            }
+        }
+        return rows;
+    }
+
+    private Grip grip(int fault, List<Run.Gripped> links) {
+        Column from = new Column();
+        Column to = new Column();
+        Column cut = new Column();
+        for (Run.Gripped link : links) {
+            from.add(place.applyAsInt(link.from()));
+            to.add(place.applyAsInt(link.to()));
+            cut.add(link.cut() ? 1 : 0);
+        }
+        return new Grip(fault, from.numbers(), to.numbers(), cut.numbers());
+    }
+}

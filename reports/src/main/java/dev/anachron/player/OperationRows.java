@@ -1,0 +1,108 @@
+package dev.anachron.player;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.player.Film.Operations;
+import dev.anachron.player.Film.Window;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.ToIntFunction;
+
+/** Records the clients' operations within the windows. */
+final class OperationRows {
+    private final WordTable words;
+    private final ToIntFunction<NodeId> place;
+    private final SortedMap<Integer, Integer> marks;
+    private final Column id = new Column();
+    private final Column client = new Column();
+    private final Column invoked = new Column();
+    private final Column returned = new Column();
+    private final Column outcome = new Column();
+    private final Column call = new Column();
+    private final Column brief = new Column();
+    private final Column argument = new Column();
+    private final Column many = new Column();
+    private final Column result = new Column();
+    private final Column key = new Column();
+    private final Column servedBy = new Column();
+    private final Column kind = new Column();
+    private final Column mark = new Column();
+
+    OperationRows(WordTable words, ToIntFunction<NodeId> place, SortedMap<Integer, Integer> marks) {
+        this.words = words;
+        this.place = place;
+        this.marks = marks;
+    }
+
+    void read(History history, List<Window> windows) {
+        for (Operation operation : history.operations()) {
+            boolean seen = windows.stream()
+                    .anyMatch(window -> operation.invokedNanos() <= window.toNanos()
+                            && operation.returnedNanos() >= window.fromNanos());
+            if (seen || marks.containsKey(operation.id())) {
+                add(operation);
+            }
+        }
+    }
+
+    private void add(Operation operation) {
+        long returnedNanos = operation.returnedNanos();
+        boolean never = returnedNanos == SimTime.NEVER;
+        NodeId server = operation.servedBy();
+        id.add(operation.id());
+        client.add(place.applyAsInt(operation.client()));
+        invoked.add(operation.invokedNanos());
+        returned.add(never ? -1 : returnedNanos - operation.invokedNanos());
+        outcome.add(words.number(operation.outcome().text()));
+        call.add(words.number(operation.command().text()));
+        brief.add(words.number(CommandLabel.brief(operation.command())));
+        String written = CommandLabel.argument(operation.command());
+        argument.add(written.isEmpty() ? WordTable.NONE : words.number(written));
+        many.add(hasItems(operation) ? 1 : 0);
+        boolean answered = operation.ok() && operation.command().answers();
+        result.add(answered ? words.number(operation.value().text()) : WordTable.NONE);
+        key.add(words.number(operation.command().key()));
+        servedBy.add(server == null ? WordTable.NONE : place.applyAsInt(server));
+        kind.add(operation.isRead() ? 0 : 1);
+        mark.add(marks.getOrDefault(operation.id(), 0));
+    }
+
+    private static boolean hasItems(Operation operation) {
+        Command command = operation.command();
+        if (command instanceof Command.Write write) {
+            return hasItems(write.value());
+        }
+        return operation.isRead()
+                ? hasItems(operation.value())
+                : command instanceof Command.CompareAndSet;
+    }
+
+    private static boolean hasItems(Value value) {
+        return value instanceof Value.Siblings siblings
+                ? hasItems(siblings.values().get(0))
+                : value instanceof Value.Items || value instanceof Value.Listing;
+    }
+
+    Operations rows() {
+        return new Operations(
+                id.numbers(),
+                client.numbers(),
+                invoked.numbers().differences(),
+                returned.numbers(),
+                outcome.numbers(),
+                call.numbers(),
+                brief.numbers(),
+                argument.numbers(),
+                many.numbers(),
+                result.numbers(),
+                key.numbers(),
+                servedBy.numbers(),
+                kind.numbers(),
+                mark.numbers());
+    }
+}

@@ -1,0 +1,30 @@
+package dev.anachron.player;
+
+import dev.anachron.history.History;
+
+/** A film with the values that its texts were made of, for still pictures. */
+public final class Recording {
+    private final Film film;
+    private final History history;
+    private final WordTable words;
+
+    Recording(Film film, History history, WordTable words) {
+        this.film = film;
+        this.history = history;
+        this.words = words;
+    }
+
+    public Film film() {
+        return film;
+    }
+
+    /** The operations of the whole run. */
+    public History history() {
+        return history;
+    }
+
+    /** The values behind a number in {@link NodeStates.Holding#value()}. */
+    public HeldValues values(long word) {
+        return words.source(word, HeldValues.class);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.anachron.player;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.player.Film.Window;
+
+import java.util.List;
+
+/** The windows that a film shows. Every event is compared with them, for which streams are too slow. */
+record RecordingWindows(List<Window> windows) {
+    static final Window ALWAYS = new Window(0, SimTime.NEVER, 0, 0);
+
+    boolean contain(long atNanos) {
+        for (Window one : windows) {
+            if (one.fromNanos() <= atNanos && atNanos <= one.toNanos()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Whether a window begins between two moments. Then a value that was valid all that time is
+     * visible in it.
+     */
+    boolean beginBetween(long sinceNanos, long untilNanos) {
+        for (Window one : windows) {
+            if (sinceNanos < one.fromNanos() && one.fromNanos() < untilNanos) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,197 @@
+package dev.anachron.result;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.Stream;
+
+/**
+ * A new folder that is filled beside the old one and then replaces it, so that no result is ever
+ * half written. If it does not get that far, it is deleted when this object is closed or the
+ * program is interrupted.
+ */
+final class FreshFolder implements AutoCloseable {
+    private final Path target;
+    private final Path fresh;
+    private final Path retired;
+    private final Thread cleaner = new Thread(this::end);
+    /**
+     * All writers have the read lock. The clean-up after an interruption takes the write lock, and
+     * no writer continues after it.
+     */
+    private final ReadWriteLock writing = new ReentrantReadWriteLock();
+
+    private volatile boolean ended;
+
+    /**
+     * Prepares a folder beside the target.
+     *
+     * @param target an absolute path, which may not exist yet
+     */
+    FreshFolder(Path target) {
+        String hidden =
+                "." + target.getFileName() + "." + ProcessHandle.current().pid();
+        this.target = target;
+        this.fresh = target.resolveSibling(hidden + ".new");
+        this.retired = target.resolveSibling(hidden + ".old");
+        Runtime.getRuntime().addShutdownHook(cleaner);
+    }
+
+    /** The names of the files in a folder, in alphabetical order. */
+    static List<String> names(Path folder) throws IOException {
+        try (Stream<Path> children = Files.list(folder)) {
+            return children.map(child -> String.valueOf(child.getFileName()))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Cleans up when Java ends, or when a file could not be written. All other writes fail then. */
+    void end() {
+        ended = true;
+        writing.writeLock().lock();
+        try {
+            clean();
+        } finally {
+            writing.writeLock().unlock();
+        }
+    }
+
+    /** A step that writes to the folder. */
+    @FunctionalInterface
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    private void unlessEnded(Work work) throws IOException {
+        writing.readLock().lock();
+        try {
+            checkNotEnded();
+            work.run();
+        } finally {
+            writing.readLock().unlock();
+        }
+    }
+
+    private void checkNotEnded() throws InterruptedIOException {
+        if (ended) {
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+
+    /** Creates the empty folder. */
+    void begin() throws IOException {
+        unlessEnded(() -> {
+            clean(); // a killed process with the same number may have left files
+            Files.createDirectories(fresh);
+        });
+    }
+
+    void add(String path, Content content) throws IOException {
+        // Drawn outside the lock, so that Ctrl+C need not wait for a picture.
+        Content ready = content.ready();
+        unlessEnded(() -> write(path, ready));
+    }
+
+    /** As {@link #add}, with an unchecked exception, for use in streams. */
+    void put(String path, Content content) {
+        try {
+            add(path, content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void write(String path, Content content) throws IOException {
+        Path file = fresh.resolve(path);
+        Path parent = file.getParent();
+        if (parent != null) {
+            Files.createDirectories(parent);
+        }
+        try (OutputStream out = new Stoppable(Files.newOutputStream(file))) {
+            content.writeTo(out);
+        }
+    }
+
+    /** A file whose writer stops soon after the end, even if the file is long. */
+    private final class Stoppable extends FilterOutputStream {
+        Stoppable(OutputStream file) {
+            super(file);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            checkNotEnded();
+            out.write(bytes, from, length);
+        }
+    }
+
+    Path file(String path) {
+        return fresh.resolve(path);
+    }
+
+    /** Replaces the old folder and deletes it. */
+    void swap() throws IOException {
+        unlessEnded(this::replace);
+    }
+
+    private void replace() throws IOException {
+        if (!Files.exists(target)) {
+            Files.move(fresh, target);
+            return;
+        }
+        Files.move(target, retired);
+        try {
+            Files.move(fresh, target);
+        } catch (IOException e) {
+            Files.move(retired, target);
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        end();
+        try {
+            Runtime.getRuntime().removeShutdownHook(cleaner);
+        } catch (IllegalStateException e) {
+            // Java is ending, and the folder is already deleted.
+        }
+    }
+
+    /**
+     * Deletes what remains beside the target. If an old folder was moved away and not replaced, it
+     * is moved back.
+     */
+    private void clean() {
+        try {
+            if (Files.exists(retired) && !Files.exists(target)) {
+                Files.move(retired, target);
+            }
+            delete(fresh);
+            delete(retired);
+        } catch (IOException | UncheckedIOException e) {
+            // Nothing is lost, since the next write tries again.
+        }
+    }
+
+    /** Deletes a folder with its content. */
+    static void delete(Path folder) throws IOException {
+        if (!Files.exists(folder)) {
+            return;
+        }
+        try (Stream<Path> paths = Files.walk(folder)) {
+            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
+    }
+}

@@ -1,0 +1,242 @@
+package dev.anachron.result;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Completed;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Invoked;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * {@code history.edn}: the clients' operations as Jepsen writes them, one map a line, in the order
+ * in which they happened. {@code :time} is nanoseconds from the start of the run.
+ *
+ * <p>Operations have the names that Jepsen's checkers and Knossos' models know ({@code knossos.model}): an insertion
+ * into a set is an {@code :add}, a deletion writes {@code nil}, and to put something where nothing is compares with
+ * {@code nil} and sets. A counter begins with 0, and to take something out of an empty queue fails with the
+ * error {@code :empty}.
+ *
+ * <p>A history of one object has plain values: {@code :value 3}. One of several objects has
+ * Jepsen's independent tuples: {@code :value ["x" 3]}. An operation still open at the end has no
+ * second line. A compare-and-set that did not match ends as {@code :fail} with {@code :returned
+ * false}; what an {@code :add} returned stands under {@code :returned}, too, for Jepsen's counter keeps
+ * the summand in {@code :value}. An {@code :acquire} returns its fencing token, as in Jepsen's tests of fenced locks; a
+ * {@code :write} under a lock carries it under {@code :token}. If no lock is given back, {@code :token :leased} says that
+ * leases end all the same. Faults are {@code :info} lines of the process {@code :nemesis}.
+ *
+ * <p>Beside Jepsen's words, {@code :client} says whose session it is (a client goes on under a new process after an
+ * {@code :info}), {@code :version} which write is behind an answer, and {@code :node} who gave it. A first line with
+ * {@code :leaderless true} says that these versions are no positions in a log. So this file is judged like the run.
+ */
+public final class HistoryEdn {
+    private final Run run;
+    private final boolean tuples;
+    /**
+     * The initial values that Jepsen's and Knossos' checkers expect. For counters and sets this is
+     * not {@code nil}.
+     */
+    private final Map<String, String> nothing = new HashMap<>();
+    /** Whether all objects are sets. */
+    private final boolean onlySets;
+
+    /** Whether no lock is given back. */
+    private final boolean neverReleased;
+
+    private final Writer out;
+    private long index;
+
+    private HistoryEdn(Run run, Writer out) {
+        this.run = run;
+        this.out = out;
+        this.tuples = run.history().keys().size() > 1;
+        this.neverReleased = run.history().operations().stream()
+                .noneMatch(operation -> operation.command() instanceof Command.Release release
+                        && release.token() > 0);
+        this.onlySets = run.history().operations().stream()
+                .map(Operation::command)
+                .allMatch(command -> command.readsOnly()
+                        || command instanceof Command.Insert
+                        || command instanceof Command.Remove);
+        for (Operation operation : run.history().operations()) {
+            Command command = operation.command();
+            if (command instanceof Command.Add add) {
+                // A counter that shrinks can return to 0, which is another answer than nothing.
+                nothing.merge(
+                        command.key(),
+                        add.delta() > 0 ? "0" : "nil",
+                        (one, other) -> one.equals(other) ? one : "nil");
+            } else if (command instanceof Command.Insert || command instanceof Command.Remove) {
+                nothing.put(command.key(), "#{}");
+            }
+        }
+    }
+
+    /** The content of the file. */
+    public static Content of(Run run) {
+        if (IsolationChecker.judges(run.history())) {
+            return TransactionsEdn.of(run);
+        }
+        return Content.lines(out -> {
+            HistoryEdn edn = new HistoryEdn(run, out);
+            for (TraceEvent event : run.trace().events()) {
+                edn.event(event);
+            }
+        });
+    }
+
+    private void event(TraceEvent event) throws IOException {
+        if (event instanceof Invoked invoked) {
+            invoked(invoked, run.history().operations().get(invoked.operation()));
+        } else if (event instanceof Completed completed) {
+            completed(completed, run.history().operations().get(completed.operation()));
+        } else if (event instanceof FaultChanged fault) {
+            String function = fault.began() ? "fault-began" : "fault-ended";
+            line(
+                    fault.atNanos(),
+                    ":nemesis",
+                    "info",
+                    function,
+                    Value.Text.quoted(fault.what()),
+                    "");
+        }
+    }
+
+    private void invoked(Invoked event, Operation operation) throws IOException {
+        Command command = operation.command();
+        String value = tupled(command, argument(command));
+        line(
+                event.atNanos(),
+                process(operation),
+                "invoke",
+                function(command),
+                value,
+                token(command) + lease(command) + client(operation));
+    }
+
+    /** A lock that is never given back says that it may end all the same. */
+    private String lease(Command command) {
+        return neverReleased && command instanceof Command.Acquire ? ", :token :leased" : "";
+    }
+
+    private String client(Operation operation) {
+        boolean first = operation.id() == 0;
+        return ", :client " + Value.Text.quoted(operation.client().name())
+                + (first && run.history().circumstances().leaderless() ? ", :leaderless true" : "");
+    }
+
+    private static String source(Operation operation) {
+        NodeId node = operation.servedBy();
+        return (operation.version().equals(Version.NONE)
+                        ? ""
+                        : ", :version " + Value.Text.quoted(operation.version().toString()))
+                + (node == null ? "" : ", :node " + Value.Text.quoted(node.name()));
+    }
+
+    private void completed(Completed event, Operation operation) throws IOException {
+        Command command = operation.command();
+        boolean ok = operation.ok();
+        boolean returns = command.readsOnly()
+                || command instanceof Command.Acquire
+                || command instanceof Command.Dequeue;
+        String result = ok && returns ? answer(operation) : argument(command);
+        boolean unmatched = ok && operation.value() instanceof Value.Flag flag && !flag.truth();
+        boolean empty =
+                ok && command instanceof Command.Dequeue && operation.value().equals(Value.NIL);
+        String returned = unmatched || (ok && command instanceof Command.Add add && add.answers())
+                ? ", :returned " + scalar(operation.value())
+                : empty ? ", :error :empty" : "";
+        line(
+                event.atNanos(),
+                process(operation),
+                unmatched || empty ? "fail" : operation.outcome().text(),
+                function(command),
+                tupled(command, result),
+                returned + token(command) + source(operation));
+    }
+
+    private void line(
+            long atNanos, String process, String type, String function, String value, String more)
+            throws IOException {
+        out.append("{:index ").append(Long.toString(index));
+        out.append(", :time ").append(Long.toString(atNanos));
+        out.append(", :process ").append(process);
+        out.append(", :type :").append(type);
+        out.append(", :f :").append(function);
+        out.append(", :value ").append(value);
+        out.append(more).append("}\n");
+        index++;
+    }
+
+    private static String process(Operation operation) {
+        return Integer.toString(operation.process());
+    }
+
+    /**
+     * The name of a command. If there are also other objects, only the name distinguishes an
+     * insertion into a set from an addition to a counter.
+     */
+    private String function(Command command) {
+        if (command instanceof Command.Insert) {
+            return onlySets ? "add" : command.function();
+        }
+        return command instanceof Command.Delete
+                ? "write"
+                : command instanceof Command.PutIfAbsent ? "cas" : command.function();
+    }
+
+    private static String argument(Command command) {
+        if (command instanceof Command.PutIfAbsent put) {
+            return "[nil " + put.argument() + "]";
+        }
+        return command.argument().isEmpty() ? "nil" : command.argument();
+    }
+
+    private String answer(Operation operation) {
+        return operation.value().equals(Value.NIL)
+                ? nothing.getOrDefault(operation.command().key(), "nil")
+                : scalar(operation.value());
+    }
+
+    private String tupled(Command command, String value) {
+        return tuples ? "[" + Value.Text.quoted(command.key()) + " " + value + "]" : value;
+    }
+
+    private static String token(Command command) {
+        return command instanceof Command.Write write && write.fenced()
+                ? ", :token " + write.token()
+                : "";
+    }
+
+    private static String scalar(Value value) {
+        if (value instanceof Value.Grant grant) {
+            return Long.toString(grant.token());
+        }
+        if (value instanceof Value.Items items) {
+            return items.items().stream()
+                    .map(HistoryEdn::scalar)
+                    .collect(Collectors.joining(" ", "#{", "}"));
+        }
+        if (value instanceof Value.Siblings siblings) {
+            return siblings.values().stream()
+                    .map(HistoryEdn::scalar)
+                    .collect(Collectors.joining(" ", "[", "]"));
+        }
+        if (value instanceof Value.Listing listing) {
+            return listing.values().stream()
+                    .map(HistoryEdn::scalar)
+                    .collect(Collectors.joining(" ", "[", "]"));
+        }
+        return value.text(); // EDN has the same notation for nil, numbers, texts and truth values
+    }
+}

@@ -1,0 +1,155 @@
+package dev.anachron.result;
+
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.codec.pack.Gzip;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A result that is kept as a test, small enough for a repository: {@code scenario.yaml},
+ * {@code expected.json} with the verdicts and the hash of each variant, and the compressed events
+ * of each variant, which show where another run first differs.
+ *
+ * @param expected the expected result
+ */
+public record KeptTest(StoredResult expected) {
+    static final String EXPECTED = "expected.json";
+    private static final String EVENTS = ".trace.jsonl.gz";
+
+    /** All tests in a folder and its subfolders, in the order of their paths. */
+    public static List<Path> in(Path folder) throws DamagedResultException {
+        if (!Files.isDirectory(folder)) {
+            throw new DamagedResultException(folder + ": there is no such folder");
+        }
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.endsWith(EXPECTED))
+                    .map(file -> file.resolveSibling(""))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new DamagedResultException(folder + ": cannot be read");
+        }
+    }
+
+    /** Reads the test in a folder. */
+    public static KeptTest read(Path folder) throws DamagedResultException {
+        return new KeptTest(StoredResult.read(folder.resolve(EXPECTED)));
+    }
+
+    /** The events of a variant. */
+    public TraceReader trace(StoredResult.Variant variant) throws DamagedResultException {
+        return TraceReader.packed(expected.folder().resolve(variant.name() + EVENTS));
+    }
+
+    /**
+     * Stores a result as a test. It may replace an older test of the same scenario, and nothing
+     * else.
+     *
+     * @throws DamagedResultException if a part of the result is missing
+     * @throws CannotWriteException if the folder has other files, or on an I/O error
+     */
+    public static void keep(StoredResult result, Path folder)
+            throws DamagedResultException, CannotWriteException {
+        SortedMap<String, Content> files = new TreeMap<>();
+        files.put(ResultFiles.SCENARIO, Content.of(result.scenarioText()));
+        files.put(EXPECTED, Content.of(expected(result).pretty()));
+        for (StoredResult.Variant variant : result.variants()) {
+            Path trace = result.traceFile(variant);
+            if (!Files.isRegularFile(trace)) {
+                throw new DamagedResultException(trace + ": there is no such file");
+            }
+            files.put(variant.name() + EVENTS, packed(trace));
+        }
+        write(folder, result.scenario(), files);
+    }
+
+    /**
+     * The beginning of {@code result.json}, without parts that would only distract in a comparison
+     * of versions.
+     */
+    private static JsonObject expected(StoredResult result) {
+        JsonObject node = new JsonObject();
+        node.put("format", ResultJson.FORMAT);
+        MadeBy.put(node, result.version());
+        node.put("scenario", result.scenario());
+        node.put("seed", result.seed());
+        JsonArray variants = node.putArray("variants");
+        for (StoredResult.Variant variant : result.variants()) {
+            JsonObject one = variants.addObject();
+            one.put("name", variant.name());
+            one.put("traceHash", variant.traceHash());
+            JsonObject verdicts = one.putObject("verdicts");
+            variant.verdicts()
+                    .forEach((checker, verdict) ->
+                            verdicts.putObject(checker).put("verdict", verdict));
+        }
+        return node;
+    }
+
+    /** Compresses the events. Equal events give equal bytes. */
+    private static Content packed(Path file) {
+        return out -> {
+            try (InputStream in = Files.newInputStream(file)) {
+                Gzip.pack(in, out);
+            }
+        };
+    }
+
+    private static void write(Path named, String scenario, SortedMap<String, Content> files)
+            throws CannotWriteException {
+        Path target = ResultFolder.resolved(named);
+        try (FreshFolder fresh = new FreshFolder(target)) {
+            mayReplace(named, target, scenario);
+            fresh.begin();
+            for (var file : files.entrySet()) {
+                fresh.add(file.getKey(), file.getValue());
+            }
+            fresh.swap();
+        } catch (IOException e) {
+            throw new CannotWriteException("cannot write " + named + ": " + ResultFolder.reason(e));
+        }
+    }
+
+    private static void mayReplace(Path named, Path target, String scenario)
+            throws IOException, CannotWriteException {
+        if (!Files.exists(target)) {
+            return;
+        }
+        if (!Files.isDirectory(target)) {
+            throw new CannotWriteException(named + " is a file; a test is a folder");
+        }
+        List<String> there = new ArrayList<>(FreshFolder.names(target));
+        if (there.isEmpty()) {
+            return;
+        }
+        String older = older(target);
+        there.removeIf(name -> name.equals(EXPECTED)
+                || name.equals(ResultFiles.SCENARIO)
+                || name.endsWith(EVENTS));
+        if (!older.equals(scenario) || !there.isEmpty()) {
+            String holds = there.isEmpty()
+                    ? "a test of '" + older + "'"
+                    : there.stream().collect(Collectors.joining("', '", "'", "'"));
+            throw new CannotWriteException(named + " holds " + holds + ", not a test of '"
+                    + scenario + "'; choose another --out");
+        }
+    }
+
+    private static String older(Path target) {
+        try {
+            return read(target).expected().scenario();
+        } catch (DamagedResultException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.anachron.result;
+
+import dev.anachron.codec.json.JsonObject;
+
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The version of Anachron that wrote a file. The program uses one text, such as
+ * {@code 0.1.0-SNAPSHOT+3f2a1b9c0d}; files have a separate key for the commit, which follows the
+ * plus sign.
+ */
+public final class MadeBy {
+    private static final String VERSION = "anachron";
+    private static final String COMMIT = "commit";
+
+    private MadeBy() {}
+
+    /** Writes {@code anachron}, and {@code commit} if the build knew it. */
+    public static void put(JsonObject node, String version) {
+        int plus = version.indexOf('+');
+        node.put(VERSION, plus < 0 ? version : version.substring(0, plus));
+        if (plus >= 0) {
+            node.put(COMMIT, version.substring(plus + 1));
+        }
+    }
+
+    /**
+     * The version as one text.
+     *
+     * @param version the value of {@code anachron}
+     */
+    static String joined(String version, JsonNode node) {
+        JsonNode commit = node.path(COMMIT);
+        return commit.isString() ? version + "+" + commit.stringValue() : version;
+    }
+}

@@ -1,0 +1,44 @@
+package dev.anachron.result;
+
+import dev.anachron.page.PageView;
+import dev.anachron.page.VariantView;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Checks that text which a page includes without escaping has the form that Anachron writes. A
+ * stored page may come from an untrusted source.
+ */
+final class MarkupValidator {
+    private static final Pattern FILM = Pattern.compile("[A-Za-z0-9+/=]*");
+    private static final Pattern TAG = Pattern.compile("<[^>]*>?");
+    private static final Pattern DRAWN = Pattern.compile("</?(?:svg|rect|path|text|tspan|title)"
+            + "(?: (?:xmlns|role|viewBox|aria-label|class|x|y|dx|width|height|d|data-op|text-anchor)"
+            + "=\"[^\"<>]*\")*/?>");
+
+    private MarkupValidator() {}
+
+    static boolean page(PageView page) {
+        return page.variants().stream().allMatch(MarkupValidator::variant);
+    }
+
+    private static boolean variant(VariantView variant) {
+        return FILM.matcher(variant.film()).matches()
+                && drawing(variant.timeline().overview())
+                && drawing(variant.timeline().closeUp())
+                && drawing(variant.glance().wide())
+                && drawing(variant.glance().narrow())
+                && drawing(variant.glance().bare());
+    }
+
+    static boolean drawing(String svg) {
+        Matcher tags = TAG.matcher(svg);
+        while (tags.find()) {
+            if (!DRAWN.matcher(tags.group()).matches()) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

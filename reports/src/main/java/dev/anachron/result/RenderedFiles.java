@@ -1,0 +1,134 @@
+package dev.anachron.result;
+
+import dev.anachron.page.PageView;
+import dev.anachron.page.ReportPage;
+import dev.anachron.page.TimelineFile;
+import dev.anachron.page.VariantView;
+import dev.anachron.page.VariantView.Picture;
+import dev.anachron.page.VariantView.Timeline;
+import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.render.ContactSheet;
+import dev.anachron.picture.render.Png;
+import dev.anachron.picture.render.Svg;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Renders a page's data: the page itself, and its pictures as separate files. */
+public final class RenderedFiles {
+    private static final String SHEET = "contact-sheet";
+    private static final String TIMELINE_CLOSE = Rendering.TIMELINE + "-close";
+
+    private final Rendering rendering;
+    /** The content of each file, which is drawn while it is written. */
+    private final SortedMap<String, Content> files = new TreeMap<>();
+
+    private final List<List<Figure>> sheet = new ArrayList<>();
+
+    private RenderedFiles(Rendering rendering) {
+        this.rendering = rendering;
+    }
+
+    /**
+     * The files by their paths within the folder of a result. The same data gives the same bytes.
+     *
+     * @param request the data with which the page runs the scenario itself, as JSON; empty if it
+     *     cannot
+     */
+    public static SortedMap<String, Content> of(
+            PageView page, String request, Rendering rendering) {
+        SortedMap<String, Content> files = pictures(page, rendering);
+        files.put(
+                ResultFiles.PAGE,
+                Content.later(() -> Content.of(html(page, request, rendering.lesson()))));
+        return files;
+    }
+
+    /** The page. A lesson asks for a prediction before it shows the result. */
+    public static String html(PageView page, String request, boolean lesson) {
+        return ReportPage.html(page, request, "", lesson);
+    }
+
+    /** Only the pictures. */
+    public static SortedMap<String, Content> pictures(PageView page, Rendering rendering) {
+        RenderedFiles rendered = new RenderedFiles(rendering);
+        // Pictures of all variants come first.
+        rendered.add("", page.pictures());
+        boolean several = page.variants().size() > 1;
+        for (VariantView variant : page.variants()) {
+            String folder = several ? variant.row().name() + "/" : "";
+            rendered.add(folder, variant.charts());
+            rendered.add(folder, variant.timeline());
+        }
+        rendered.addSheet();
+        return rendered.files;
+    }
+
+    /** The paths of all pictures that a result can have, even if they are not selected. */
+    static List<String> picturePaths(StoredResult result) {
+        List<String> folders = new ArrayList<>(List.of(""));
+        if (result.variants().size() > 1) {
+            result.variants().forEach(variant -> folders.add(variant.name() + "/"));
+        }
+        List<String> names = new ArrayList<>(Rendering.names());
+        names.add(TIMELINE_CLOSE);
+        names.add(SHEET);
+        return folders.stream()
+                .flatMap(folder -> names.stream()
+                        .flatMap(name ->
+                                Stream.of("png", "svg").map(format -> path(folder, name, format))))
+                .toList();
+    }
+
+    private void add(String folder, List<Picture> pictures) {
+        List<Picture> chosen = pictures.stream()
+                .filter(picture -> rendering.has(picture.name()))
+                .toList();
+        chosen.forEach(picture -> add(folder, picture));
+        if (!chosen.isEmpty()) {
+            sheet.add(chosen.stream().map(Picture::figure).toList());
+        }
+    }
+
+    private void add(String folder, Picture picture) {
+        Figure figure = picture.figure();
+        files.put(
+                path(folder, picture.name(), "png"),
+                Content.later(() -> Content.of(Png.render(figure))));
+        if (rendering.svg()) {
+            files.put(
+                    path(folder, picture.name(), "svg"),
+                    Content.later(() -> Content.of(Svg.render(figure, picture.name()))));
+        }
+    }
+
+    private void add(String folder, Timeline timeline) {
+        if (!rendering.svg() || !rendering.has(Rendering.TIMELINE)) {
+            return;
+        }
+        files.put(
+                path(folder, Rendering.TIMELINE, "svg"),
+                Content.later(() -> Content.of(TimelineFile.of(timeline.overview()))));
+        if (!timeline.closeUp().isEmpty()) {
+            files.put(
+                    path(folder, TIMELINE_CLOSE, "svg"),
+                    Content.later(() -> Content.of(TimelineFile.of(timeline.closeUp()))));
+        }
+    }
+
+    /** Adds a sheet with all pictures. */
+    private void addSheet() {
+        if (sheet.stream().mapToInt(List::size).sum() > 1) {
+            files.put(
+                    path("", SHEET, "png"),
+                    Content.later(() -> Content.of(ContactSheet.render(sheet))));
+        }
+    }
+
+    private static String path(String folder, String name, String format) {
+        return folder + ResultFiles.CHARTS + "/" + name + "." + format;
+    }
+}

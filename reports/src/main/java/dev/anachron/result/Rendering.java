@@ -1,0 +1,43 @@
+package dev.anachron.result;
+
+import dev.anachron.picture.chart.Chart;
+import dev.anachron.picture.chart.Charts;
+import dev.anachron.picture.chart.Comparison;
+import dev.anachron.picture.chart.Comparisons;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The files to draw for a report.
+ *
+ * @param page whether to write the page and its data
+ * @param charts the names of the charts to write as separate files
+ * @param svg whether to write each of them also as SVG, beside the PNG
+ * @param lesson whether the page asks for a prediction first
+ */
+public record Rendering(boolean page, List<String> charts, boolean svg, boolean lesson) {
+    /** Timelines are part of the page. As a separate file, a timeline can only be SVG. */
+    public static final String TIMELINE = "timeline";
+
+    public static final Rendering NOTHING = new Rendering(false, List.of(), false, false);
+
+    /** The default. */
+    public static final Rendering USUAL = new Rendering(true, names(), false, false);
+
+    public Rendering {
+        charts = List.copyOf(charts);
+    }
+
+    /** The names of all pictures that can be separate files, as in the catalogue. */
+    public static List<String> names() {
+        Stream<String> charts = Stream.concat(
+                Charts.ALL.stream().map(Chart::name),
+                Comparisons.ALL.stream().map(Comparison::name));
+        return Stream.concat(charts, Stream.of(TIMELINE)).toList();
+    }
+
+    boolean has(String chart) {
+        return charts.contains(chart);
+    }
+}

@@ -1,0 +1,207 @@
+package dev.anachron.result;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.anachron.page.PageView;
+import dev.anachron.page.VariantRow;
+import dev.anachron.picture.model.Axis;
+import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.model.Series;
+import dev.anachron.scenario.Expectation.Written;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Reads and writes {@code report.json}: the data of a page with its charts, so that the page and
+ * the pictures can be rendered again without a run. It is an internal format, without a promise to
+ * other programs.
+ */
+public final class ReportJson {
+    /**
+     * The version of the format. An addition does not increase it, but needs a default in
+     * {@link LegacyDefaults}.
+     */
+    private static final int FORMAT = 4;
+
+    private static final String FORMAT_KEY = "format";
+    private static final String REQUEST_KEY = "request";
+    private static final String PAGE_KEY = "page";
+
+    /** Jackson writes doubles itself, since the text of the JDK differs between versions. */
+    static final JsonMapper MAPPER = JsonMapper.builder()
+            .annotationIntrospector(new LegacyDefaults())
+            .injectableValues(LegacyDefaults.defaults())
+            .addMixIn(VariantRow.Expected.class, ExpectedKeys.class)
+            .addMixIn(Written.class, Line.class)
+            .addMixIn(Axis.class, Kind.class)
+            .addMixIn(Series.class, Kind.class)
+            .addMixIn(Figure.Band.class, Row.class)
+            .addMixIn(Figure.Guide.class, Row.class)
+            .addMixIn(Series.Vertex.class, Row.class)
+            .addMixIn(Series.Point.class, Row.class)
+            .addMixIn(Series.Span.class, Row.class)
+            .addMixIn(Series.Card.class, Row.class)
+            .addMixIn(Series.Link.class, Row.class)
+            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+            .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+            .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.FAIL))
+            .changeDefaultVisibility(all -> all.withIsGetterVisibility(Visibility.NONE))
+            .enable(
+                    DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+                    DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+                    DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
+                    DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .build();
+
+    /** A type of a closed set, written with its name. */
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "kind")
+    private interface Kind {}
+
+    /** Types with thousands of objects, written as arrays of values without keys. */
+    @JsonFormat(shape = JsonFormat.Shape.ARRAY)
+    private interface Row {}
+
+    private interface ExpectedKeys {
+        @JsonProperty("text")
+        Written written();
+    }
+
+    /** An expectation, written as its line in the scenario. */
+    private interface Line {
+        @JsonValue
+        String text();
+
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        static Written read(String line) {
+            return Written.read(line);
+        }
+    }
+
+    private ReportJson() {}
+
+    /**
+     * The data of a page.
+     *
+     * @param request the data with which the page runs the scenario itself, as JSON; empty if it
+     *     cannot
+     */
+    static Content content(PageView page, String request) {
+        return out -> {
+            try (JsonGenerator json = MAPPER.createGenerator(out)) {
+                json.writeStartObject();
+                json.writeNumberProperty(FORMAT_KEY, FORMAT);
+                if (!request.isEmpty()) {
+                    json.writeStringProperty(REQUEST_KEY, request);
+                }
+                json.writePOJOProperty(PAGE_KEY, page);
+                json.writeEndObject();
+                json.writeRaw('\n');
+            } catch (JacksonException e) {
+                if (e.getCause() instanceof IOException ofFile) {
+                    throw ofFile; // a full disk or an interruption, which Jackson has wrapped
+                }
+                throw e;
+            }
+        };
+    }
+
+    /** A page and its request, which old results lack. */
+    public record Stored(PageView page, String request) {}
+
+    /** Reads the page of a result. */
+    public static PageView read(StoredResult result) throws DamagedResultException {
+        return stored(result).page();
+    }
+
+    /** Reads the page of a result with its request. */
+    public static Stored stored(StoredResult result) throws DamagedResultException {
+        Path file = result.folder().resolve(ResultFiles.PAGE_DATA);
+        if (!Files.isRegularFile(file)) {
+            throw new DamagedResultException(file + ": there is no such file; expected the page's"
+                    + " data, which a run without --no-report writes");
+        }
+        try (InputStream in = Files.newInputStream(file);
+                JsonParser json = MAPPER.createParser(in)) {
+            Stored stored = read(json, file);
+            PageView page = stored.page();
+            if (!MarkupValidator.page(page)) {
+                throw new DamagedResultException(
+                        file + ": holds drawings that no Anachron made; run the scenario again to"
+                                + " have it anew");
+            }
+            if (!belongs(page, result)) {
+                throw new DamagedResultException(file + ": is of another run than result.json");
+            }
+            return stored;
+        } catch (JacksonException e) {
+            throw new DamagedResultException(file + place(e.getLocation())
+                    + ": is damaged, or another Anachron wrote it; run the scenario again to write"
+                    + " it again");
+        } catch (IOException e) {
+            throw new DamagedResultException(file + ": cannot be read: " + ResultFolder.reason(e));
+        }
+    }
+
+    private static boolean belongs(PageView page, StoredResult result) {
+        List<String> hashes = page.variants().stream()
+                .map(variant -> variant.row().name() + " " + variant.hash())
+                .toList();
+        return result.variants().stream()
+                .map(variant -> variant.name() + " " + variant.traceHash())
+                .toList()
+                .equals(hashes);
+    }
+
+    private static Stored read(JsonParser json, Path file) throws DamagedResultException {
+        boolean begins = json.nextToken() == JsonToken.START_OBJECT
+                && FORMAT_KEY.equals(json.nextName())
+                && json.nextToken() == JsonToken.VALUE_NUMBER_INT;
+        boolean known = begins && json.getIntValue() == FORMAT;
+        String key = known ? json.nextName() : null;
+        String request = "";
+        if (REQUEST_KEY.equals(key)) {
+            request = String.valueOf(json.nextStringValue());
+            key = json.nextName();
+        }
+        if (!PAGE_KEY.equals(key)) {
+            throw new DamagedResultException(file + ": is not of format " + FORMAT
+                    + ", the one that this Anachron renders; run the scenario again to have it so");
+        }
+        json.nextToken();
+        PageView page = json.readValueAs(PageView.class);
+        if (page == null) {
+            throw new DamagedResultException(file + ": holds no page");
+        }
+        if (json.nextToken() != JsonToken.END_OBJECT || json.nextToken() != null) {
+            throw new DamagedResultException(file + ": is damaged: something follows the page");
+        }
+        return new Stored(page, request);
+    }
+
+    private static String place(@Nullable TokenStreamLocation at) {
+        return at == null || at.getLineNr() < 1
+                ? ""
+                : ":" + at.getLineNr() + ":" + at.getColumnNr();
+    }
+}

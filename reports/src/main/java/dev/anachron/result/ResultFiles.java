@@ -1,0 +1,71 @@
+package dev.anachron.result;
+
+import dev.anachron.page.PageView;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The files of a result as values: their paths within the folder, with {@code /}, and their
+ * content. The same report gives the same bytes on every machine.
+ */
+public final class ResultFiles {
+    /** The file by which a folder is recognised as a result. */
+    static final String RESULT = "result.json";
+
+    static final String SCENARIO = "scenario.yaml";
+    static final String HISTORY = "history.jsonl";
+    static final String TRACE = "trace.jsonl";
+    static final String CHARTS = "charts";
+    static final String PAGE = "report.html";
+
+    /** The data of the page. */
+    static final String PAGE_DATA = "report.json";
+
+    private final SortedMap<String, Content> files = new TreeMap<>();
+
+    private ResultFiles() {}
+
+    /**
+     * All files. If there are several variants, the files of each are in a folder with its name.
+     *
+     * @param rendering the pictures and pages to draw
+     */
+    public static SortedMap<String, Content> of(
+            Report report, ScenarioTexts texts, Rendering rendering) {
+        ResultFiles result = new ResultFiles();
+        boolean several = report.variants().size() > 1;
+        result.add(SCENARIO, several ? texts.whole() : only(report, texts));
+        result.files.put(RESULT, Content.of(ResultJson.bytes(report)));
+        for (Judged judged : report.variants()) {
+            String name = judged.variant().name();
+            String folder = several ? name + "/" : "";
+            if (several) {
+                result.add(folder + SCENARIO, texts.variant(name));
+            }
+            result.addRun(folder, judged);
+        }
+        if (rendering.page()) {
+            PageView page = PageView.of(report);
+            result.files.put(PAGE_DATA, ReportJson.content(page, texts.request()));
+            result.files.putAll(RenderedFiles.of(page, texts.request(), rendering));
+        }
+        return result.files;
+    }
+
+    private static String only(Report report, ScenarioTexts texts) {
+        return texts.variant(report.variants().get(0).variant().name());
+    }
+
+    private void addRun(String folder, Judged judged) {
+        files.put(folder + "history.edn", HistoryEdn.of(judged.run()));
+        files.put(folder + HISTORY, JsonLines.history(judged.run()));
+        files.put(folder + TRACE, JsonLines.trace(judged.run().trace()));
+    }
+
+    private void add(String path, String text) {
+        files.put(path, Content.of(text));
+    }
+}

@@ -1,0 +1,242 @@
+package dev.anachron.result;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Writes the files of a result to the disk: all of them or none. They are written into a folder
+ * beside the target, which then replaces it. A new run may only replace an older result of the same
+ * scenario; folders with other files stay as they are.
+ */
+public final class ResultFolder {
+    private static final List<String> OURS = List.of(
+            ResultFiles.RESULT,
+            ResultFiles.SCENARIO,
+            ResultFiles.PAGE,
+            ResultFiles.PAGE_DATA,
+            ResultFiles.CHARTS,
+            "history.edn",
+            "history.jsonl",
+            ResultFiles.TRACE);
+
+    private final Path target;
+
+    private ResultFolder(Path target) {
+        this.target = target;
+    }
+
+    /**
+     * Writes the files of a run into the folder.
+     *
+     * @throws CannotWriteException if the folder is used for something else, or on an I/O error
+     */
+    public static void write(Path folder, String scenario, SortedMap<String, Content> files)
+            throws CannotWriteException {
+        ResultFolder result = new ResultFolder(resolved(folder));
+        try {
+            result.mayReplace(folder, scenario);
+        } catch (IOException e) {
+            throw new CannotWriteException("cannot write " + folder + ": " + reason(e));
+        }
+        filled(folder, result.target, files, FreshFolder::swap);
+    }
+
+    /**
+     * Replaces the page and pictures of a result. Each file is replaced as a whole, and none if one
+     * cannot be written. Pictures that are no longer selected are deleted; all other files stay.
+     */
+    public static void renew(StoredResult stored, SortedMap<String, Content> files)
+            throws CannotWriteException {
+        Path target = resolved(stored.folder());
+        filled(stored.folder(), target, files, fresh -> {
+            for (String path : files.keySet()) {
+                makeRoom(target.resolve(path));
+            }
+            for (String path : files.keySet()) {
+                Files.move(
+                        fresh.file(path),
+                        target.resolve(path),
+                        StandardCopyOption.REPLACE_EXISTING);
+            }
+            for (String path : RenderedFiles.picturePaths(stored)) {
+                if (!files.containsKey(path)) {
+                    remove(target.resolve(path));
+                }
+            }
+        });
+    }
+
+    private static void makeRoom(Path place) throws IOException {
+        Files.createDirectories(Objects.requireNonNull(place.getParent()));
+        if (Files.isDirectory(place)) {
+            throw new FileSystemException(place.toString(), null, "is a folder");
+        }
+    }
+
+    /** Deletes a picture, and its folder if that is empty then. */
+    private static void remove(Path picture) throws IOException {
+        if (Files.isDirectory(picture) || !Files.deleteIfExists(picture)) {
+            return;
+        }
+        Path folder = Objects.requireNonNull(picture.getParent());
+        try (Stream<Path> left = Files.list(folder)) {
+            if (left.findAny().isPresent()) {
+                return;
+            }
+        }
+        Files.delete(folder);
+    }
+
+    private interface Step {
+        void with(FreshFolder fresh) throws IOException, CannotWriteException;
+    }
+
+    private static void filled(Path named, Path target, SortedMap<String, Content> files, Step last)
+            throws CannotWriteException {
+        try (FreshFolder fresh = new FreshFolder(target)) {
+            fresh.begin();
+            putAll(files, fresh);
+            last.with(fresh);
+        } catch (IOException e) {
+            throw new CannotWriteException("cannot write " + named + ": " + reason(e));
+        } catch (UncheckedIOException e) {
+            throw new CannotWriteException(
+                    "cannot write " + named + ": " + reason(Objects.requireNonNull(e.getCause())));
+        }
+    }
+
+    /**
+     * Makes and writes the files on all processors. Those at the top come first: the page takes longest, and no
+     * processor should wait for it at the end.
+     */
+    private static void putAll(SortedMap<String, Content> files, FreshFolder fresh) {
+        Queue<Map.Entry<String, Content>> open = files.entrySet().stream()
+                .sorted(Comparator.comparingInt(file -> file.getKey().split("/", -1).length))
+                .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
+        IntStream.range(0, Runtime.getRuntime().availableProcessors())
+                .parallel()
+                .forEach(unused -> {
+                    try {
+                        for (var file = open.poll(); file != null; file = open.poll()) {
+                            fresh.put(file.getKey(), file.getValue());
+                        }
+                    } finally {
+                        open.clear(); // after a failure the others stop, too
+                    }
+                });
+    }
+
+    /**
+     * Checks before a run whether its result can be written here.
+     *
+     * @throws CannotWriteException if it cannot
+     */
+    public static void check(Path folder, String scenario) throws CannotWriteException {
+        try {
+            ResultFolder result = new ResultFolder(resolved(folder));
+            result.mayReplace(folder, scenario);
+            result.mayWrite(folder);
+        } catch (IOException e) {
+            throw new CannotWriteException("cannot write " + folder + ": " + reason(e));
+        }
+    }
+
+    /** The nearest existing folder above. It is most probably on the same disk. */
+    public static Path nearest(Path folder) throws CannotWriteException {
+        Path above = resolved(folder).getParent();
+        while (above != null && !Files.exists(above)) {
+            above = above.getParent();
+        }
+        return above == null ? Path.of("") : above;
+    }
+
+    static Path resolved(Path folder) throws CannotWriteException {
+        try {
+            Path path = Files.exists(folder)
+                    ? folder.toRealPath()
+                    : folder.toAbsolutePath().normalize();
+            if (path.getFileName() == null) {
+                throw new CannotWriteException("cannot write " + folder + ": not a folder's name");
+            }
+            return path;
+        } catch (IOException e) {
+            throw new CannotWriteException("cannot write " + folder + ": " + reason(e));
+        }
+    }
+
+    private void mayReplace(Path named, String scenario) throws IOException, CannotWriteException {
+        if (!Files.exists(target)) {
+            return;
+        }
+        if (!Files.isDirectory(target)) {
+            throw new CannotWriteException(named + " is a file; a result is a folder");
+        }
+        List<String> names = FreshFolder.names(target);
+        if (names.isEmpty()) {
+            return;
+        }
+        StoredResult there = storedIn(named);
+        if (!there.scenario().equals(scenario)) {
+            throw new CannotWriteException(named + " holds a result of '" + there.scenario()
+                    + "', not of '" + scenario + "'; choose another --out");
+        }
+        for (String name : names) {
+            if (!OURS.contains(name)
+                    && there.variants().stream().noneMatch(v -> v.name().equals(name))) {
+                throw new CannotWriteException(named + " holds '" + name
+                        + "', which is no part of a result; move it, or choose another --out");
+            }
+        }
+    }
+
+    /** Checks that the nearest existing folder above allows new folders. */
+    private void mayWrite(Path named) throws CannotWriteException {
+        Path above = nearest(target);
+        if (!(Files.isDirectory(above) && Files.isWritable(above))) {
+            String why = Files.isDirectory(above) ? "no permission for " : "not a folder: ";
+            throw new CannotWriteException("cannot write " + named + ": " + why + above);
+        }
+    }
+
+    private StoredResult storedIn(Path named) throws CannotWriteException {
+        try {
+            return StoredResult.read(target);
+        } catch (DamagedResultException e) {
+            throw new CannotWriteException(
+                    named + " is not empty and not a result of Anachron; choose another --out");
+        }
+    }
+
+    static String reason(IOException e) {
+        if (e instanceof AccessDeniedException denied) {
+            return "no permission for " + denied.getFile();
+        }
+        if (e instanceof FileAlreadyExistsException exists) {
+            return exists.getFile() + " is a file";
+        }
+        if (e instanceof NoSuchFileException missing) {
+            return "cannot make " + missing.getFile();
+        }
+        if (e instanceof FileSystemException system && system.getReason() != null) {
+            return system.getFile() + ": " + system.getReason();
+        }
+        return String.valueOf(e.getMessage());
+    }
+}

@@ -1,0 +1,327 @@
+package dev.anachron.result;
+
+import dev.anachron.base.Digits;
+import dev.anachron.check.Verdict;
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.codec.json.JsonValue;
+import dev.anachron.engine.Run;
+import dev.anachron.history.History;
+import dev.anachron.history.Outcome;
+import dev.anachron.page.Subject;
+import dev.anachron.page.VariantHeadline;
+import dev.anachron.report.Blame;
+import dev.anachron.report.BlameText;
+import dev.anachron.report.FaultEffects;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Missed;
+import dev.anachron.report.Odds;
+import dev.anachron.report.Report;
+import dev.anachron.scenario.Drawn;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes {@code result.json}: the result of a run, for programs. Users' scripts rely on its keys
+ * and their order. Milliseconds are numbers, also those of faults ({@code at}, {@code until}). A
+ * measure without a value is null.
+ */
+public final class ResultJson {
+    /** The version of the format. Only a change that breaks readers increases it. */
+    public static final int FORMAT = 1;
+
+    private static final int MILLIS_DECIMALS = 6;
+    private static final int SHARE_DECIMALS = 6;
+
+    private ResultJson() {}
+
+    /** The text of {@code result.json}. */
+    public static String text(Report report) {
+        return node(report, ResultJson::variant).pretty();
+    }
+
+    /**
+     * The result for a report page: each variant also has the {@code mark} that the page shows.
+     *
+     * @param subject what the scenario's question is about
+     */
+    public static String text(Report report, Subject subject) {
+        return node(report, judged -> {
+                    VariantHeadline mark = VariantHeadline.of(judged, subject, report);
+                    JsonObject node = variant(judged);
+                    JsonObject shown = new JsonObject();
+                    shown.put("about", subject.words());
+                    shown.put("text", mark.text());
+                    shown.put("brief", mark.brief());
+                    shown.put("style", mark.style());
+                    shown.put(
+                            "size",
+                            Digits.rounded(measure(judged, subject.name()), SHARE_DECIMALS));
+                    node.set("mark", shown);
+                    return node;
+                })
+                .pretty();
+    }
+
+    /** The text of {@code result.json} in UTF-8. */
+    public static byte[] bytes(Report report) {
+        return text(report).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static JsonObject node(Report report, Function<Judged, JsonObject> variant) {
+        JsonObject node = new JsonObject();
+        node.put("format", FORMAT);
+        MadeBy.put(node, report.version());
+        node.put("scenario", report.scenario().name());
+        node.put("seed", report.seed());
+        node.put("met", report.met());
+        JsonArray variants = node.putArray("variants");
+        report.variants().forEach(judged -> variants.add(variant.apply(judged)));
+        return node;
+    }
+
+    private static JsonObject variant(Judged judged) {
+        Run run = judged.run();
+        JsonObject node = new JsonObject();
+        node.put("name", judged.variant().name());
+        node.put("traceHash", run.trace().hash());
+        node.put("events", run.events());
+        node.put("simulatedMillis", Digits.millis(run.simulatedNanos()));
+        node.put("vacuous", !judged.vacuity().isEmpty());
+        node.set("operations", operations(run.history()));
+        node.set("verdicts", verdicts(judged.findings()));
+        node.set("latencyMillis", latency(judged));
+        node.set("stalenessMillis", staleness(judged));
+        node.put("availability", Digits.rounded(measure(judged, "availability"), SHARE_DECIMALS));
+        node.set("messages", messages(judged));
+        node.set("faults", faults(run));
+        node.set("expectations", expectations(judged));
+        JsonArray vacuity = node.putArray("vacuousBecause");
+        judged.vacuity().forEach(vacuity::add);
+        if (!judged.variant().drawn().isNothing()) {
+            node.set("drawn", drawn(judged.variant().drawn()));
+        }
+        if (judged.blame() != null) {
+            node.set("blame", blame(judged.blame()));
+        }
+        JsonObject largest = new JsonObject();
+        judged.findings()
+                .forEach(finding -> judged.largest(finding)
+                        .ifPresent(piece -> largest.set(finding.checker(), evidence(piece))));
+        if (!largest.isEmpty()) {
+            node.set("largest", largest);
+        }
+        JsonObject waits = waits(judged);
+        if (!waits.isEmpty()) {
+            node.set("waits", waits);
+        }
+        if (judged.odds().known()) {
+            node.set("odds", odds(judged.odds()));
+        }
+        return node;
+    }
+
+    /** The stories of outages, by the number that an expectation is about; empty without one. */
+    private static JsonObject waits(Judged judged) {
+        JsonObject node = new JsonObject();
+        for (Judged.Finding finding : judged.unanswered()) {
+            JsonArray steps = node.putArray(finding.checker());
+            judged.story(finding).forEach(step -> steps.add(evidence(step)));
+        }
+        return node;
+    }
+
+    /**
+     * The faults that the violation needs, if this was examined. Numbers are indexes of
+     * {@code faults}, from 0.
+     */
+    private static JsonObject blame(Blame blame) {
+        JsonObject node = new JsonObject();
+        node.put("promise", blame.promise());
+        node.put("text", BlameText.of(blame));
+        sets(node.putArray("enough"), blame, blame.enough());
+        sets(node.putArray("without"), blame, blame.without());
+        JsonArray irrelevant = node.putArray("irrelevant");
+        blame.innocent().forEach(suspect -> add(irrelevant, blame.suspects().get(suspect)));
+        node.put("complete", blame.complete());
+        node.put("runs", blame.runs());
+        if (blame.missed() != null) {
+            node.set("messages", missed(blame.missed()));
+        }
+        return node;
+    }
+
+    /**
+     * The messages that would have prevented the violation, if this was examined. Numbers are those
+     * of {@code id} in {@code trace.jsonl}.
+     */
+    private static JsonObject missed(Missed missed) {
+        JsonObject node = new JsonObject();
+        JsonArray without = node.putArray("missed");
+        missed.messages().forEach(message -> without.add(message.number()));
+        node.put("others", missed.others());
+        node.put("candidates", missed.candidates());
+        node.put("preventable", missed.preventable());
+        node.put("runs", missed.runs());
+        return node;
+    }
+
+    /** The probability of the violation, if this was examined. */
+    private static JsonObject odds(Odds odds) {
+        JsonObject node = new JsonObject();
+        node.put("promise", odds.promise());
+        node.put("futures", odds.points().get(0).violated().of());
+        JsonArray points = node.putArray("points");
+        for (Odds.Point point : odds.points()) {
+            JsonObject one = points.addObject();
+            one.put("at", Digits.millis(point.atNanos()));
+            one.put("violated", point.violated().count());
+        }
+        JsonArray turns = node.putArray("turns");
+        for (Odds.Turn turn : odds.turns()) {
+            JsonObject one = turns.addObject();
+            one.put("at", Digits.millis(turn.before().atNanos()));
+            one.put("until", Digits.millis(turn.after().atNanos()));
+            turn.before().events().forEach(one.putArray("events")::add);
+        }
+        return node;
+    }
+
+    private static void sets(JsonArray node, Blame blame, List<List<Integer>> sets) {
+        for (List<Integer> set : sets) {
+            JsonArray one = node.addArray();
+            set.forEach(suspect -> add(one, blame.suspects().get(suspect)));
+        }
+    }
+
+    /**
+     * Adds a suspect: the index of a fault, or the name of a wrong clock, which is not among the
+     * faults.
+     */
+    private static void add(JsonArray to, Blame.Suspect suspect) {
+        if (suspect.report() == Blame.Suspect.NO_REPORT) {
+            to.add(suspect.fault().what());
+        } else {
+            to.add(suspect.report());
+        }
+    }
+
+    /** The faults that the nemesis drew, if there was one. */
+    private static JsonObject drawn(Drawn drawn) {
+        JsonObject node = new JsonObject();
+        JsonObject values = node.putObject("values");
+        drawn.values().forEach(value -> values.put(value.name(), value.text()));
+        JsonArray faults = node.putArray("faults");
+        drawn.faults().forEach(faults::add);
+        return node;
+    }
+
+    static JsonObject operations(History history) {
+        JsonObject node = new JsonObject();
+        node.put("invoked", history.operations().size());
+        for (Outcome outcome : Outcome.values()) {
+            node.put(outcome.text(), history.count(outcome));
+        }
+        return node;
+    }
+
+    static JsonObject verdicts(List<Judged.Finding> findings) {
+        JsonObject node = new JsonObject();
+        for (Judged.Finding finding : findings) {
+            JsonObject verdict = node.putObject(finding.checker());
+            verdict.put("verdict", finding.verdict().status().text());
+            verdict.put("reason", finding.verdict().reason());
+            JsonArray evidence = verdict.putArray("evidence");
+            finding.verdict().evidence().forEach(piece -> evidence.add(evidence(piece)));
+            verdict.put("tested", finding.verdict().tested());
+        }
+        return node;
+    }
+
+    private static JsonObject evidence(Verdict.Evidence piece) {
+        JsonObject node = new JsonObject();
+        if (piece.operation() < 0) {
+            node.set("operation", JsonValue.NULL);
+        } else {
+            node.put("operation", piece.operation());
+        }
+        node.put("atMillis", Digits.millis(piece.atNanos()));
+        node.put("text", piece.text());
+        return node;
+    }
+
+    private static JsonObject latency(Judged judged) {
+        JsonObject node = new JsonObject();
+        for (String kind : List.of("read", "write")) {
+            JsonObject one = node.putObject(kind);
+            for (String point : List.of("p50", "p95", "p99", "p999", "max")) {
+                one.put(point, millis(judged, "latency." + kind + "." + point));
+            }
+        }
+        return node;
+    }
+
+    private static JsonObject staleness(Judged judged) {
+        JsonObject node = new JsonObject();
+        double stale = measure(judged, "stale-reads");
+        node.put("staleReads", Digits.rounded(stale, 0));
+        for (String point : List.of("p50", "p99", "max")) {
+            // the keys describe stale reads, so they have no value without one
+            node.put(point, stale == 0 ? null : millis(judged, "staleness." + point));
+        }
+        return node;
+    }
+
+    private static JsonObject messages(Judged judged) {
+        Run.Messages messages = judged.run().messages();
+        JsonObject node = new JsonObject();
+        node.put("sent", messages.sent());
+        node.put("delivered", messages.delivered());
+        node.put("dropped", messages.dropped());
+        node.put("perOperation", Digits.rounded(measure(judged, "messages-per-operation"), 3));
+        return node;
+    }
+
+    private static JsonArray faults(Run run) {
+        JsonArray node = new JsonArray();
+        List<SortedMap<String, Long>> all = FaultEffects.of(run);
+        for (int i = 0; i < all.size(); i++) {
+            Run.FaultReport fault = run.faults().get(i);
+            JsonObject one = node.addObject();
+            one.put("at", Digits.millis(fault.atNanos()));
+            one.put("until", Digits.millis(fault.untilNanos()));
+            one.put("what", fault.what());
+            JsonObject effects = one.putObject("effects");
+            all.get(i).forEach(effects::put);
+        }
+        return node;
+    }
+
+    private static JsonArray expectations(Judged judged) {
+        JsonArray node = new JsonArray();
+        for (Judged.Met met : judged.expectations()) {
+            JsonObject one = node.addObject();
+            one.put("expect", met.expectation().text());
+            one.put("met", met.met());
+            one.put("measured", met.measured());
+            one.put("vacuous", judged.idle(met));
+        }
+        return node;
+    }
+
+    private static @Nullable BigDecimal millis(Judged judged, String measure) {
+        return Digits.rounded(measure(judged, measure), MILLIS_DECIMALS);
+    }
+
+    private static double measure(Judged judged, String name) {
+        return judged.measures().stream()
+                .filter(measured -> measured.measure().equals(name))
+                .mapToDouble(Judged.Measured::value)
+                .findFirst()
+                .orElse(Double.NaN);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.anachron.result;
+
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The folder of a site. Its pages are written one by one and appear all at once. It replaces an
+ * older site, and nothing else. Several threads may add pages.
+ */
+public final class SiteFolder implements AutoCloseable {
+    /** Marks a folder as a site, and lists its files. */
+    private static final String MARK = "site.json";
+
+    private static final String FILES = "files";
+
+    private final Path named;
+    private final FreshFolder fresh;
+    private final SortedSet<String> files = new ConcurrentSkipListSet<>();
+
+    private SiteFolder(Path named, FreshFolder fresh) {
+        this.named = named;
+        this.fresh = fresh;
+    }
+
+    /**
+     * Begins a site.
+     *
+     * @throws CannotWriteException if the folder has other files, or on an I/O error
+     */
+    public static SiteFolder begin(Path named) throws CannotWriteException {
+        Path target = ResultFolder.resolved(named);
+        try {
+            mayReplace(named, target);
+            FreshFolder fresh = new FreshFolder(target);
+            fresh.begin();
+            return new SiteFolder(named, fresh);
+        } catch (IOException e) {
+            throw new CannotWriteException("cannot write " + named + ": " + ResultFolder.reason(e));
+        }
+    }
+
+    private static void mayReplace(Path named, Path target)
+            throws IOException, CannotWriteException {
+        if (!Files.exists(target)) {
+            return;
+        }
+        if (!Files.isDirectory(target)) {
+            throw new CannotWriteException(named + " is a file; a site is a folder");
+        }
+        List<String> there = FreshFolder.names(target);
+        if (there.isEmpty()) {
+            return;
+        }
+        List<String> ours = marked(target);
+        if (ours.isEmpty()) {
+            throw new CannotWriteException(
+                    named + " is not empty and no site of Anachron; choose another --out");
+        }
+        for (String name : there) {
+            if (!ours.contains(name)) {
+                throw new CannotWriteException(named + " holds '" + name
+                        + "', which is no part of the site; move it, or choose another --out");
+            }
+        }
+    }
+
+    /** The files of the existing site; empty if there is none. */
+    private static List<String> marked(Path target) throws IOException {
+        Path mark = target.resolve(MARK);
+        List<String> files = new ArrayList<>();
+        if (Files.isRegularFile(mark)) {
+            try {
+                for (JsonNode file : JsonTree.of(Files.readString(mark)).path(FILES)) {
+                    files.add(file.asString());
+                }
+            } catch (JacksonException e) {
+                return List.of();
+            }
+        }
+        return files;
+    }
+
+    /** Writes a file at the top level of the site. */
+    public void add(String name, Content content) throws CannotWriteException {
+        try {
+            fresh.add(name, content);
+            files.add(name);
+        } catch (IOException e) {
+            throw new CannotWriteException("cannot write " + named + ": " + ResultFolder.reason(e));
+        }
+    }
+
+    /** Moves the site to its place. */
+    public void finish() throws CannotWriteException {
+        files.add(MARK);
+        JsonObject mark = new JsonObject();
+        JsonArray names = mark.putArray(FILES);
+        files.forEach(names::add);
+        add(MARK, Content.of(mark.pretty()));
+        try {
+            fresh.swap();
+        } catch (IOException e) {
+            throw new CannotWriteException("cannot write " + named + ": " + ResultFolder.reason(e));
+        }
+    }
+
+    @Override
+    public void close() {
+        fresh.close();
+    }
+}

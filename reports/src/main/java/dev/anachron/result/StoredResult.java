@@ -1,0 +1,241 @@
+package dev.anachron.result;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The content of a {@code result.json} that is needed to repeat the run and compare it.
+ *
+ * @param folder its folder
+ * @param version the version of Anachron that wrote it
+ * @param scenario the scenario's name
+ * @param seed the seed
+ * @param variants the variants that ran, in order
+ */
+public record StoredResult(
+        Path folder, String version, String scenario, long seed, List<Variant> variants) {
+    /**
+     * The names that scenarios allow for variants. No other name is accepted, since it could lead
+     * out of the folder.
+     */
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
+
+    /**
+     * The result of a variant.
+     *
+     * @param name its name
+     * @param traceHash the hash of its trace
+     * @param verdicts the verdict of each checker: {@code valid}, {@code invalid} or
+     *     {@code unknown}
+     * @param untested the checkers whose promise nothing could have broken
+     * @param numbers the results of measures that have expectations
+     */
+    public record Variant(
+            String name,
+            String traceHash,
+            SortedMap<String, String> verdicts,
+            SortedSet<String> untested,
+            SortedMap<String, String> numbers) {
+        /** A variant without expectations about numbers. */
+        public Variant(
+                String name,
+                String traceHash,
+                SortedMap<String, String> verdicts,
+                SortedSet<String> untested) {
+            this(name, traceHash, verdicts, untested, new TreeMap<>());
+        }
+
+        /** A variant whose promises were all tested. */
+        public Variant(String name, String traceHash, SortedMap<String, String> verdicts) {
+            this(name, traceHash, verdicts, new TreeSet<>());
+        }
+
+        /**
+         * The verdicts in words, for a comparison with another variant. A promise that is untested
+         * here and broken there counts as valid, since the other run shows that it can break.
+         */
+        public SortedMap<String, String> beside(Variant other) {
+            SortedMap<String, String> words = new TreeMap<>(verdicts);
+            untested.stream()
+                    .filter(checker -> !"invalid".equals(other.verdicts.get(checker)))
+                    .forEach(checker -> words.put(checker, "untested"));
+            return words;
+        }
+    }
+
+    /**
+     * Reads a result.
+     *
+     * @param place a result folder or its {@code result.json}
+     */
+    public static StoredResult read(Path place) throws DamagedResultException {
+        Path file = Files.isDirectory(place) ? place.resolve(ResultFiles.RESULT) : place;
+        JsonNode node = parse(file);
+        if (intAt(node, "format", file) != ResultJson.FORMAT) {
+            throw new DamagedResultException(file + ": is not of format " + ResultJson.FORMAT
+                    + ", the one that this Anachron reads");
+        }
+        return new StoredResult(
+                folderOf(file),
+                MadeBy.joined(textAt(node, "anachron", file), node),
+                textAt(node, "scenario", file),
+                intAt(node, "seed", file),
+                variants(node, file));
+    }
+
+    /** The text of the scenario. */
+    public String scenarioText() throws DamagedResultException {
+        return text(scenarioFile());
+    }
+
+    public Path scenarioFile() {
+        return folder.resolve(ResultFiles.SCENARIO);
+    }
+
+    /**
+     * A variant of the result.
+     *
+     * @param name null for the first
+     */
+    public Variant variant(@Nullable String name) throws DamagedResultException {
+        return variants.stream()
+                .filter(variant -> name == null || variant.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new DamagedResultException(folder + ": has no variant '" + name
+                        + "'; expected one of "
+                        + variants.stream().map(Variant::name).collect(Collectors.joining(", "))));
+    }
+
+    /** The file with the history of a variant. */
+    public Path historyFile(Variant variant) {
+        return folderOf(variant).resolve(ResultFiles.HISTORY);
+    }
+
+    /** The file with the trace of a variant. */
+    public Path traceFile(Variant variant) {
+        return folderOf(variant).resolve(ResultFiles.TRACE);
+    }
+
+    /** The file with the scenario of one variant. */
+    public Path scenarioFile(Variant variant) {
+        return folderOf(variant).resolve(ResultFiles.SCENARIO);
+    }
+
+    /** The scenario of one variant. */
+    public String scenarioText(Variant variant) throws DamagedResultException {
+        return text(scenarioFile(variant));
+    }
+
+    /** The folder of a variant: a subfolder if there are several variants. */
+    private Path folderOf(Variant variant) {
+        return variants.size() > 1 ? folder.resolve(variant.name()) : folder;
+    }
+
+    private static Path folderOf(Path file) {
+        Path parent = file.getParent();
+        return parent == null ? Path.of("") : parent;
+    }
+
+    private static JsonNode parse(Path file) throws DamagedResultException {
+        try {
+            return JsonTree.of(text(file));
+        } catch (JacksonException e) {
+            throw new DamagedResultException(file + ": is not JSON (" + JsonTree.reason(e) + ")");
+        }
+    }
+
+    private static String text(Path file) throws DamagedResultException {
+        if (!Files.isRegularFile(file)) {
+            throw new DamagedResultException(file + ": there is no such file");
+        }
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new DamagedResultException(file + ": cannot be read as UTF-8 text");
+        }
+    }
+
+    private static List<Variant> variants(JsonNode node, Path file) throws DamagedResultException {
+        JsonNode array = node.path("variants");
+        if (!array.isArray() || array.isEmpty()) {
+            throw new DamagedResultException(file + ": has no 'variants'");
+        }
+        List<Variant> variants = new ArrayList<>();
+        for (JsonNode one : array) {
+            String name = textAt(one, "name", file);
+            if (!NAME.matcher(name).matches()) {
+                throw new DamagedResultException(
+                        file + ": has a variant called '" + name + "', which is no name");
+            }
+            variants.add(new Variant(
+                    name,
+                    textAt(one, "traceHash", file),
+                    verdicts(one.path("verdicts"), file),
+                    untested(one.path("verdicts")),
+                    numbers(one)));
+        }
+        return List.copyOf(variants);
+    }
+
+    private static SortedMap<String, String> verdicts(JsonNode node, Path file)
+            throws DamagedResultException {
+        SortedMap<String, String> verdicts = new TreeMap<>();
+        for (String checker : node.propertyNames()) {
+            verdicts.put(checker, textAt(node.path(checker), "verdict", file));
+        }
+        return verdicts;
+    }
+
+    /** The results of expectations about numbers. Those about promises are among the verdicts. */
+    private static SortedMap<String, String> numbers(JsonNode variant) {
+        SortedMap<String, String> numbers = new TreeMap<>();
+        for (JsonNode one : variant.path("expectations")) {
+            String subject = one.path("expect").asString("").replaceFirst(":.*", "");
+            if (!subject.isEmpty() && variant.path("verdicts").path(subject).isMissingNode()) {
+                numbers.put(subject, one.path("measured").asString(""));
+            }
+        }
+        return numbers;
+    }
+
+    private static SortedSet<String> untested(JsonNode verdicts) {
+        SortedSet<String> untested = new TreeSet<>();
+        for (String checker : verdicts.propertyNames()) {
+            JsonNode one = verdicts.path(checker);
+            if ("valid".equals(one.path("verdict").asString(""))
+                    && !one.path("tested").asBoolean(true)) {
+                untested.add(checker);
+            }
+        }
+        return untested;
+    }
+
+    private static String textAt(JsonNode node, String key, Path file)
+            throws DamagedResultException {
+        JsonNode value = node.path(key);
+        if (!value.isString()) {
+            throw new DamagedResultException(file + ": has no '" + key + "'");
+        }
+        return value.stringValue();
+    }
+
+    private static long intAt(JsonNode node, String key, Path file) throws DamagedResultException {
+        JsonNode value = node.path(key);
+        if (!value.canConvertToLong()) {
+            throw new DamagedResultException(file + ": has no whole number '" + key + "'");
+        }
+        return value.longValue();
+    }
+}

@@ -1,0 +1,373 @@
+package dev.anachron.result;
+
+import dev.anachron.sweep.Cell;
+import dev.anachron.sweep.Design;
+import dev.anachron.sweep.RunLine;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+
+/**
+ * The folder of a sweep while it runs. Finished runs are stored in {@code unfinished} at once, so
+ * that an interrupted sweep can be resumed. The sweep's own files all appear at its end. They may
+ * replace an older sweep of the same scenario, and nothing else.
+ *
+ * <p>Runs arrive seed by seed, and within a seed cell by cell. Each cell has a file of its own.
+ * Joined, these files are ordered by cell and seed, without sorting.
+ */
+public final class SweepFolder implements AutoCloseable {
+    static final String LINES = "sweep.jsonl";
+    public static final String SUMMARY = "summary.json";
+    public static final String PAGE = "report.html";
+    public static final String SCENARIO = "scenario.yaml";
+    private static final String UNFINISHED = "unfinished";
+    private static final String DESIGN = "design.json";
+    private static final String EARLY = "early.jsonl";
+    private static final String RUNNING = "running";
+    private static final List<String> OURS = List.of(LINES, SUMMARY, PAGE, SCENARIO, UNFINISHED);
+
+    private final Path named;
+    private final Path target;
+    private final Design design;
+    private final List<Writer> writers = new ArrayList<>();
+    private final SortedMap<Long, List<RunLine>> early = new TreeMap<>();
+    private long seeds;
+    private @Nullable String discardedVersion;
+    /** Locked while this sweep runs. */
+    private @Nullable FileChannel running;
+
+    private SweepFolder(Path named, Path target, Design design) {
+        this.named = named;
+        this.target = target;
+        this.design = design;
+    }
+
+    /**
+     * Begins or resumes a sweep.
+     *
+     * @param resume whether to continue an interrupted one
+     * @throws CannotWriteException if the folder is used for something else or has an unfinished
+     *     sweep that should not be resumed, or on an I/O error
+     */
+    public static SweepFolder begin(Path named, Design design, boolean resume)
+            throws CannotWriteException {
+        SweepFolder folder = new SweepFolder(named, ResultFolder.resolved(named), design);
+        try {
+            folder.mayBeAlone();
+            folder.mayBegin(resume);
+            folder.open();
+            return folder;
+        } catch (CannotWriteException e) {
+            folder.close();
+            throw e;
+        } catch (IOException e) {
+            folder.close();
+            throw folder.cannot(e);
+        }
+    }
+
+    /**
+     * Checks that no other process runs this sweep. The system releases the lock of a process that
+     * has ended in any way.
+     */
+    private void mayBeAlone() throws IOException, CannotWriteException {
+        if (Files.isDirectory(unfinished())) {
+            lock();
+        }
+    }
+
+    private void lock() throws IOException, CannotWriteException {
+        if (running != null) {
+            return;
+        }
+        FileChannel channel = FileChannel.open(
+                unfinished().resolve(RUNNING), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            if (channel.tryLock() != null) {
+                running = channel;
+                return;
+            }
+        } catch (OverlappingFileLockException e) {
+            // The lock belongs to this process.
+        }
+        channel.close();
+        throw new CannotWriteException(
+                "another sweep is running in " + named + "; wait for it, or choose another --out");
+    }
+
+    private void mayBegin(boolean resume) throws IOException, CannotWriteException {
+        if (Files.exists(target) && !Files.isDirectory(target)) {
+            throw new CannotWriteException(named + " is a file; a sweep is a folder");
+        }
+        if (!Files.exists(target)) {
+            return;
+        }
+        for (String name : FreshFolder.names(target)) {
+            if (!OURS.contains(name)) {
+                throw new CannotWriteException(named + " holds '" + name
+                        + "', which is no part of a sweep; choose another --out");
+            }
+        }
+        if (Files.exists(target.resolve(SUMMARY))) {
+            String other = StoredSweep.read(named).design().scenario();
+            if (!other.equals(design.scenario())) {
+                throw new CannotWriteException(named + " holds a sweep of '" + other + "', not of '"
+                        + design.scenario() + "'; choose another --out");
+            }
+        }
+        if (Files.exists(unfinished()) && !resume) {
+            throw new CannotWriteException(named
+                    + " holds an unfinished sweep; go on with it by --resume, or remove "
+                    + named.resolve(UNFINISHED));
+        }
+        if (Files.exists(unfinished().resolve(DESIGN))) {
+            Design begun = StoredSweep.design(unfinished().resolve(DESIGN));
+            if (!begun.madeBy(design.version()).equals(design)) {
+                throw new CannotWriteException("the unfinished sweep in " + named
+                        + " is another one: " + begun.command() + " of Anachron "
+                        + begun.version() + "; choose another --out");
+            }
+            if (!begun.version().equals(design.version())) {
+                discardRuns();
+                discardedVersion = begun.version();
+            }
+        }
+    }
+
+    /** Another version may simulate or judge differently, so its runs must not be counted. */
+    private void discardRuns() throws IOException {
+        Files.deleteIfExists(unfinished().resolve(EARLY));
+        for (int cell = 0; cell < design.cells().size(); cell++) {
+            Files.deleteIfExists(file(cell));
+        }
+    }
+
+    /** The version that began this sweep, if it was another one; its runs are made again. */
+    public Optional<String> discardedVersion() {
+        return Optional.ofNullable(discardedVersion);
+    }
+
+    private void open() throws IOException, CannotWriteException {
+        Files.createDirectories(unfinished());
+        lock();
+        Files.writeString(unfinished().resolve(DESIGN), SweepJson.design(design).pretty());
+        seeds = wholeSeeds();
+        for (int cell = 0; cell < design.cells().size(); cell++) {
+            cut(cell);
+            writers.add(Files.newBufferedWriter(
+                    file(cell),
+                    StandardCharsets.UTF_8,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND));
+        }
+        readEarly();
+    }
+
+    private Path unfinished() {
+        return target.resolve(UNFINISHED);
+    }
+
+    private Path file(int cell) {
+        return unfinished().resolve("cell-" + (cell + 1) + ".jsonl");
+    }
+
+    /** The number of seeds that all cells have. */
+    private long wholeSeeds() throws IOException {
+        long least = Long.MAX_VALUE;
+        for (int cell = 0; cell < design.cells().size(); cell++) {
+            least = Math.min(least, Files.exists(file(cell)) ? wholeLines(file(cell)) : 0);
+        }
+        return least;
+    }
+
+    /**
+     * The number of lines before the first one that is damaged, or missing. The last line may be incomplete if the program
+     * was killed. All runs from there on are made again.
+     */
+    private long wholeLines(Path file) throws IOException {
+        long lines = 0;
+        try (BufferedReader in = Files.newBufferedReader(file)) {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                if (!line.endsWith("}") || SweepJson.run(line).seed() != design.seed(lines)) {
+                    break;
+                }
+                lines++;
+            }
+        } catch (JacksonException | IllegalArgumentException | CharacterCodingException e) {
+            return lines;
+        }
+        return lines;
+    }
+
+    /** Removes the lines of seeds that not all cells have. */
+    private void cut(int cell) throws IOException {
+        if (!Files.exists(file(cell))) {
+            return;
+        }
+        Path whole = unfinished().resolve("cut.jsonl");
+        try (BufferedReader in = Files.newBufferedReader(file(cell));
+                Writer out = Files.newBufferedWriter(whole)) {
+            for (long left = seeds; left > 0; left--) {
+                out.append(in.readLine()).append('\n');
+            }
+        }
+        Files.move(whole, file(cell), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private void readEarly() throws IOException {
+        Path file = unfinished().resolve(EARLY);
+        if (!Files.exists(file)) {
+            return;
+        }
+        int cells = design.cells().size();
+        List<RunLine> runs = new ArrayList<>();
+        try (BufferedReader in = Files.newBufferedReader(file)) {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                RunLine run = SweepJson.run(line);
+                if (!follows(run, runs)) {
+                    break;
+                }
+                runs.add(run);
+                if (runs.size() == cells) {
+                    early.put(run.seed(), List.copyOf(runs));
+                    runs.clear();
+                }
+            }
+        } catch (JacksonException | IllegalArgumentException | CharacterCodingException e) {
+            // The runs from a damaged line on are made again.
+        }
+        Files.delete(file);
+    }
+
+    /** Whether a run is that of the next cell, for the same seed as those before. */
+    private boolean follows(RunLine run, List<RunLine> before) {
+        Cell cell = design.cells().get(before.size());
+        return run.variant().equals(cell.variant())
+                && run.sets().equals(cell.sets())
+                && (before.isEmpty() || before.get(0).seed() == run.seed());
+    }
+
+    /** The number of finished seeds without a gap, from the first on. */
+    public long seeds() {
+        return seeds;
+    }
+
+    /** Finished runs after the first gap, from an interrupted sweep, by seed. */
+    public SortedMap<Long, List<RunLine>> early() {
+        return early;
+    }
+
+    /** Adds the runs of the next seed, one for each cell. */
+    public void take(List<RunLine> runs) {
+        for (int cell = 0; cell < runs.size(); cell++) {
+            add(cell, runs.get(cell));
+        }
+        seeds++;
+    }
+
+    /** Adds the next run of a cell. */
+    public void add(int cell, RunLine run) {
+        try {
+            Writer writer = writers.get(cell);
+            writer.append(SweepJson.line(run)).append('\n');
+            writer.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Stores finished runs after the first gap, for a later resumption. */
+    public void keep(Iterable<List<RunLine>> beyond) throws IOException {
+        try (Writer out = Files.newBufferedWriter(unfinished().resolve(EARLY))) {
+            for (List<RunLine> runs : beyond) {
+                for (RunLine run : runs) {
+                    out.append(SweepJson.line(run)).append('\n');
+                }
+            }
+        }
+    }
+
+    /** The finished runs of a cell, in the order of seeds. */
+    public StoredSweep.Lines lines(Cell cell) throws CannotWriteException {
+        try {
+            return StoredSweep.Lines.of(file(design.cells().indexOf(cell)));
+        } catch (IOException e) {
+            throw cannot(e);
+        }
+    }
+
+    /**
+     * Moves the sweep's files to their place.
+     *
+     * @param files the files besides {@code sweep.jsonl}
+     */
+    public void finish(SortedMap<String, Content> files) throws CannotWriteException {
+        try (FreshFolder fresh = new FreshFolder(target)) {
+            closeWriters();
+            fresh.begin();
+            fresh.add(LINES, out -> {
+                for (int cell = 0; cell < design.cells().size(); cell++) {
+                    Files.copy(file(cell), out);
+                }
+            });
+            for (var file : files.entrySet()) {
+                fresh.add(file.getKey(), file.getValue());
+            }
+            fresh.swap();
+        } catch (IOException e) {
+            throw cannot(e);
+        }
+    }
+
+    /** Deletes all files of a sweep that cannot run. */
+    public void abandon() throws IOException {
+        closeWriters();
+        FreshFolder.delete(unfinished());
+        if (FreshFolder.names(target).isEmpty()) {
+            Files.delete(target);
+        }
+    }
+
+    private void closeWriters() throws IOException {
+        for (Iterator<Writer> all = writers.iterator(); all.hasNext(); all.remove()) {
+            all.next().close();
+        }
+        if (running != null) {
+            running.close();
+            running = null;
+        }
+    }
+
+    private CannotWriteException cannot(IOException e) {
+        return new CannotWriteException(
+                "cannot write " + named + ": " + Objects.requireNonNull(ResultFolder.reason(e)));
+    }
+
+    /** Keeps the unfinished runs. */
+    @Override
+    public void close() throws CannotWriteException {
+        try {
+            closeWriters();
+        } catch (IOException e) {
+            throw cannot(e);
+        }
+    }
+}

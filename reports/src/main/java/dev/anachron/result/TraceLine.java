@@ -1,0 +1,28 @@
+package dev.anachron.result;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.trace.TraceEvent;
+
+/**
+ * An event of a trace in words. Its time has all nanoseconds, so equal lines mean equal events.
+ *
+ * @param atNanos the time
+ * @param place the place, as in {@code trace.jsonl}
+ * @param text the text, as in {@code trace.jsonl}
+ */
+public record TraceLine(long atNanos, String place, String text) {
+    public static TraceLine of(TraceEvent event) {
+        return new TraceLine(event.atNanos(), event.place(), event.text());
+    }
+
+    /** The instant with nine decimals. */
+    public static String instant(long atNanos) {
+        String nanos = Long.toString(SimTime.SECOND + atNanos % SimTime.SECOND);
+        return atNanos / SimTime.SECOND + "." + nanos.substring(1) + "s";
+    }
+
+    @Override
+    public String toString() {
+        return instant(atNanos) + " " + place + " " + text;
+    }
+}

@@ -1,8 +1,0 @@
-package dev.anachron.write;
-
-/** A result cannot be written to its folder. The message tells users why. */
-public final class CannotWriteException extends Exception {
-    public CannotWriteException(String message) {
-        super(message);
-    }
-}

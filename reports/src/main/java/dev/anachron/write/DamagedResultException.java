@@ -1,8 +1,0 @@
-package dev.anachron.write;
-
-/** A folder or file is not a result, or cannot be read. The message tells users why. */
-public final class DamagedResultException extends Exception {
-    public DamagedResultException(String message) {
-        super(message);
-    }
-}

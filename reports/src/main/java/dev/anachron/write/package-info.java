@@ -1,5 +1,0 @@
-/** The folder of a result: its files as values, and their writing to the disk. */
-@NullMarked
-package dev.anachron.write;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,73 @@
+package dev.anachron.program;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Processes that a program has left to themselves, as daemons are, so that they are no longer its children. They are
+ * known by a variable of their environment, which each process hands on.
+ */
+final class OrphanProcesses {
+    /** The variable. */
+    static final String MARK = "ANACHRON_NODE";
+
+    private static final int TRIES = 100;
+    private static final long DIES_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private OrphanProcesses() {}
+
+    /**
+     * Ends all with this value. They may be starting others meanwhile.
+     *
+     * @param program the number of the process that left them, which is smaller than theirs
+     */
+    static void end(String value, long program) {
+        for (int i = 0; i < TRIES && mayHaveMore(MARK + "=" + value + "\0", program); i++) {
+            LockSupport.parkNanos(DIES_NANOS);
+        }
+    }
+
+    /** Ends those that it finds; false if there were none for certain. */
+    private static boolean mayHaveMore(String mark, long program) {
+        boolean more = false;
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
+            for (Path process : all) {
+                long number = Long.parseLong(process.getFileName().toString());
+                String environment = environment(process);
+                if (environment.contains(mark)) {
+                    more = true;
+                    ProcessHandle.of(number).ifPresent(ProcessHandle::destroyForcibly);
+                } else if (environment.isEmpty() && number > program) {
+                    more |= isStarting(process);
+                }
+            }
+        } catch (IOException | DirectoryIteratorException e) {
+            return false; // this system does not show processes like this
+        }
+        return more;
+    }
+
+    /** While a process loads another program, its environment is empty. So it is for the system's own, which have no file. */
+    private static boolean isStarting(Path process) {
+        try {
+            Files.readSymbolicLink(process.resolve("exe"));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static String environment(Path process) {
+        try {
+            return Files.readString(process.resolve("environ"), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            return ""; // it has ended, or is another user's
+        }
+    }
+}

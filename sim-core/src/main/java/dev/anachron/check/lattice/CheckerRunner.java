@@ -1,0 +1,201 @@
+package dev.anachron.check.lattice;
+
+import dev.anachron.check.Checker;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.order.Dependencies;
+import dev.anachron.check.order.OrderChecker;
+import dev.anachron.check.order.SeenInOrder;
+import dev.anachron.check.sequential.Sequential;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Judges one run with several checkers, and adds the conclusions of the {@link Lattice}. Sequential
+ * consistency comes last: its search can be long, and is not needed if another verdict decides.
+ */
+public final class CheckerRunner {
+    private static final String LINEARIZABLE = "linearizable";
+    private static final String SEQUENTIAL = "sequential";
+
+    /**
+     * The models that only the answer to a read can break. The others also restrict the order of
+     * changes, which need not show in any answer.
+     */
+    private static final List<String> OF_READS =
+            List.of("causal", "pram", "monotonic-reads", "read-your-writes");
+
+    private CheckerRunner() {}
+
+    /** The verdicts of the checkers, in the same order. */
+    public static Map<String, Verdict> judge(List<Checker> checkers, Dossier run) {
+        Map<String, Verdict> verdicts = open(checkers);
+        for (Checker checker : checkers) {
+            if (!checker.name().equals(SEQUENTIAL)) {
+                verdicts.put(checker.name(), judge(checker, run, verdicts));
+            }
+        }
+        for (Checker checker : checkers) {
+            if (checker.name().equals(SEQUENTIAL)) {
+                sequential(checker, run, verdicts);
+            }
+        }
+        return closed(verdicts);
+    }
+
+    /** Does not search for what follows from linearizability, which was judged first. */
+    private static Verdict judge(Checker checker, Dossier run, Map<String, Verdict> verdicts) {
+        return checker instanceof OrderChecker order
+                        && Lattice.is(verdicts, LINEARIZABLE, Status.VALID)
+                        && Lattice.implied(LINEARIZABLE).contains(checker.name())
+                ? order.atOnce(run)
+                : checker.judge(run);
+    }
+
+    /**
+     * Judges without checking each model: one that holds because a stronger one does is not checked
+     * itself.
+     *
+     * @param asked the checkers whose own reasons are needed
+     */
+    public static Map<String, Verdict> judge(
+            List<Checker> checkers, Dossier run, Collection<String> asked) {
+        Map<String, Verdict> verdicts = open(checkers);
+        List<Checker> strongestFirst = new ArrayList<>(checkers);
+        strongestFirst.sort(Comparator.comparingInt(checker -> rank(checker.name())));
+        Set<String> kept = new LinkedHashSet<>();
+        for (Checker checker : strongestFirst) {
+            String name = checker.name();
+            boolean follows = kept.contains(name) && !asked.contains(name);
+            if (!follows && name.equals(SEQUENTIAL)) {
+                sequential(checker, run, verdicts);
+            } else if (!follows) {
+                verdicts.put(name, checker.judge(run));
+            }
+            if (Lattice.has(name) && Lattice.is(verdicts, name, Status.VALID)) {
+                kept.addAll(following(name, run));
+            } else if (name.equals(LINEARIZABLE)
+                    && !asked.contains(SEQUENTIAL)
+                    && SeenInOrder.by(run)) {
+                verdicts.put(SEQUENTIAL, Verdict.valid("The store's log is such an order."));
+                kept.add(SEQUENTIAL);
+                kept.addAll(Lattice.implied(SEQUENTIAL));
+            }
+        }
+        return closed(verdicts);
+    }
+
+    /**
+     * The models that need no check if this one holds. An order that explains the answers need not be
+     * the store's, by which the session guarantees are judged.
+     */
+    private static List<String> following(String name, Dossier run) {
+        return Lattice.implied(name).stream()
+                .filter(weaker -> name.equals(LINEARIZABLE)
+                        || !Lattice.SESSION_GUARANTEES.contains(weaker)
+                        || !Dependencies.of(run).knowledge().byStore())
+                .toList();
+    }
+
+    private static Map<String, Verdict> open(List<Checker> checkers) {
+        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        checkers.forEach(checker -> verdicts.put(checker.name(), Verdict.unknown("")));
+        return verdicts;
+    }
+
+    /** Searches for an order only if the other verdicts leave the question open. */
+    private static void sequential(Checker checker, Dossier run, Map<String, Verdict> verdicts) {
+        if (Lattice.is(verdicts, LINEARIZABLE, Status.VALID)) {
+            verdicts.put(SEQUENTIAL, Sequential.ofLinearizable(run));
+        } else if (!Lattice.followsFromWeaker(verdicts, SEQUENTIAL)) {
+            verdicts.put(SEQUENTIAL, checker.judge(run));
+        }
+    }
+
+    private static int rank(String name) {
+        return name.equals(SEQUENTIAL) ? Lattice.LEVELS.size() : Lattice.place(name);
+    }
+
+    /**
+     * The verdicts and what follows from them. A linearizable history keeps every model, even if the store put the
+     * changes in another order than the linearization. Otherwise a breach of a weaker model is one of the stronger
+     * models too, and a history that keeps a stronger model keeps the weaker ones.
+     */
+    public static Map<String, Verdict> closed(Map<String, Verdict> verdicts) {
+        Map<String, Verdict> closed = new LinkedHashMap<>(verdicts);
+        if (Lattice.is(verdicts, LINEARIZABLE, Status.VALID)) {
+            keep(closed, LINEARIZABLE);
+            return tested(closed);
+        }
+        for (Level level : Lattice.LEVELS) {
+            if (!level.name().equals(LINEARIZABLE) && closed.containsKey(level.name())) {
+                violate(closed, level.name());
+            }
+        }
+        for (Level level : Lattice.LEVELS) {
+            if (Lattice.is(closed, level.name(), Status.VALID)) {
+                keep(closed, level.name());
+            }
+        }
+        return tested(closed);
+    }
+
+    /**
+     * If a history could have broken a weaker model, it could have broken the stronger ones, too.
+     */
+    private static Map<String, Verdict> tested(Map<String, Verdict> verdicts) {
+        for (Level level : Lattice.LEVELS) {
+            Verdict own = verdicts.get(level.name());
+            if (own != null && own.status() == Status.VALID && !own.tested()) {
+                Lattice.implied(level.name()).stream()
+                        .filter(OF_READS::contains)
+                        .filter(weaker -> Lattice.is(verdicts, weaker, Status.VALID)
+                                && verdicts.getOrDefault(weaker, own).tested())
+                        .findFirst()
+                        .ifPresent(weaker -> verdicts.put(
+                                level.name(),
+                                Verdict.valid("An answer that breaks " + weaker
+                                        + " would have broken this, too, and none did.")));
+            }
+        }
+        return verdicts;
+    }
+
+    private static void violate(Map<String, Verdict> verdicts, String name) {
+        if (Lattice.is(verdicts, name, Status.INVALID)) {
+            return;
+        }
+        for (Level level : Lattice.LEVELS) {
+            Verdict broken = verdicts.get(level.name());
+            if (broken != null
+                    && broken.status() == Status.INVALID
+                    && Lattice.implied(name).contains(level.name())) {
+                verdicts.put(
+                        name,
+                        Verdict.invalid(
+                                "It demands " + level.name() + ", too: " + broken.reason(),
+                                broken.evidence()));
+                return;
+            }
+        }
+    }
+
+    private static void keep(Map<String, Verdict> verdicts, String stronger) {
+        boolean tested = verdicts.getOrDefault(stronger, Verdict.unknown("")).tested();
+        String reason = "It follows from " + stronger + ", which holds.";
+        for (String weaker : Lattice.implied(stronger)) {
+            Verdict own = verdicts.get(weaker);
+            if (own != null && own.status() != Status.VALID) {
+                verdicts.put(weaker, tested ? Verdict.valid(reason) : Verdict.untested(reason));
+            }
+        }
+    }
+}

@@ -1,0 +1,420 @@
+package dev.anachron.check.txn;
+
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.txn.Cycle.Step;
+import dev.anachron.check.txn.Deduction.Order;
+import dev.anachron.check.txn.Deduction.Proof;
+import dev.anachron.check.txn.Transactions.Kind;
+import dev.anachron.history.Outcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Explains an anomaly in words: what each transaction read, and why no order is possible. */
+final class AnomalyText {
+    /**
+     * Transactions with at most this many operations are shown completely. Of longer ones, only the
+     * operations that matter are shown.
+     */
+    private static final int SHORT = 6;
+
+    /** The reason names this many steps of a longer cycle; the evidence has all. */
+    private static final int TOLD = 20;
+
+    private static final long MILLISECOND = 1_000_000;
+
+    private final Transactions on;
+    private final Writers writers;
+    /** By key, the read of its longest list; null until a story needs it. */
+    private int @Nullable [] longest;
+
+    private final IntUnaryOperator numbers;
+
+    AnomalyText(Transactions on, Writers writers, IntUnaryOperator numbers) {
+        this.numbers = numbers;
+        this.on = on;
+        this.writers = writers;
+    }
+
+    Verdict of(Anomaly anomaly) {
+        Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
+        anomaly.transactions().forEach(one -> proof.put(one, everything(one)));
+        List<Evidence> evidence = evidence(proof);
+        return Verdict.invalid(
+                anomaly.what().text() + ": "
+                        + anomaly.text().apply(inOrder(anomaly.transactions())),
+                evidence);
+    }
+
+    /** The number with which a transaction is named. */
+    int number(int transaction) {
+        return numbers.applyAsInt(transaction);
+    }
+
+    /** The name of the first, second … of these transactions. */
+    private IntFunction<String> inOrder(List<Integer> transactions) {
+        transactions.forEach(numbers::applyAsInt);
+        return place -> "T" + numbers.applyAsInt(transactions.get(place - 1));
+    }
+
+    /** Some transactions that no order of their writes fits, if there is no simpler reason. */
+    Verdict of(int[] transactions) {
+        Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
+        Set<Integer> appended = new TreeSet<>();
+        for (int transaction : transactions) {
+            proof.put(transaction, everything(transaction));
+        }
+        for (int transaction : transactions) {
+            for (int key : everything(transaction)) {
+                int longest = longest(key);
+                if (longest != Writers.NONE && shows(longest, transaction) && appended.add(key)) {
+                    keys(proof, writers.owner(longest)).add(key);
+                }
+            }
+        }
+        return Verdict.invalid(
+                "No order of the writes fits what these transactions read.", evidence(proof));
+    }
+
+    private Set<Integer> everything(int transaction) {
+        Set<Integer> keys = new TreeSet<>();
+        for (int i = on.first(transaction); i < on.end(transaction); i++) {
+            keys.add(on.key(i));
+        }
+        return keys;
+    }
+
+    Verdict of(Cycle found) {
+        return of(found, List.of());
+    }
+
+    /**
+     * A cycle.
+     *
+     * @param more other transactions from which the order of its writes follows
+     */
+    Verdict of(Cycle found, List<Integer> more) {
+        Cycle cycle = shortened(found);
+        Map<Integer, String> names = new LinkedHashMap<>();
+        String reason = told(cycle, names);
+        return Verdict.invalid(
+                cycle.name() + ": " + reason + ".", evidence(names, List.of(cycle), more));
+    }
+
+    private Cycle shortened(Cycle cycle) {
+        return cycle.told(step -> appends(step.from(), step.key()).count() <= 1).fromFirst();
+    }
+
+    private IntStream appends(int transaction, int key) {
+        return IntStream.range(on.first(transaction), on.end(transaction))
+                .filter(i -> on.key(i) == key && on.kind(i) == Kind.APPEND);
+    }
+
+    /** A transaction that mixes the writes of two others, shown by one read of each. */
+    Verdict ofMixture(int one, int other, int reader, int readOfOne, int readOfOther) {
+        Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
+        for (int transaction : List.of(one, other, reader)) {
+            keys(proof, transaction).addAll(List.of(on.key(readOfOne), on.key(readOfOther)));
+        }
+        IntFunction<String> name = inOrder(List.of(one, other, reader));
+        return Verdict.invalid(
+                "read skew (G-single): " + name.apply(3) + " " + on.text(readOfOne) + " from "
+                        + name.apply(1) + " and "
+                        + (on.byCondition(readOfOther)
+                                ? on.text(readOfOther)
+                                : on.found(readOfOther))
+                        + " from " + name.apply(2) + ", and each of them wrote both "
+                        + on.keys().text(on.key(readOfOne)) + " and "
+                        + on.keys().text(on.key(readOfOther))
+                        + ". Whichever came second, " + name.apply(3)
+                        + " saw one of its writes and missed the other.",
+                evidence(proof));
+    }
+
+    /** Two writes of one key that fit in neither order, after what follows before that. */
+    Verdict of(VersionOrderProblem puzzle, Proof proof, List<Integer> more) {
+        Map<Integer, String> names = new LinkedHashMap<>();
+        List<Cycle> cycles = new ArrayList<>();
+        StringBuilder reason = new StringBuilder();
+        for (Order step : proof.steps()) {
+            cycles.add(shortened(step.otherwise()));
+            reason.append(order(puzzle, step.earlier(), step.later()))
+                    .append("; otherwise ")
+                    .append(told(cycles.get(cycles.size() - 1), names))
+                    .append(". ");
+        }
+        Cycle before = shortened(proof.before());
+        Cycle after = shortened(proof.after());
+        cycles.addAll(List.of(before, after));
+        reason.append(proof.steps().isEmpty() ? "if " : "If ")
+                .append(order(puzzle, proof.one(), proof.other()) + ", " + told(before, names))
+                .append(". If it came after, " + told(after, names) + ".");
+        String name = before.name().equals(after.name())
+                ? before.name()
+                : before.name() + " or " + after.name();
+        return Verdict.invalid(name + ": " + reason, evidence(names, cycles, more));
+    }
+
+    private String order(VersionOrderProblem puzzle, int one, int other) {
+        return on.text(puzzle.write(one)) + " came before " + on.text(puzzle.write(other));
+    }
+
+    private String told(Cycle cycle, Map<Integer, String> names) {
+        List<Step> shown = shown(cycle);
+        for (Step step : shown) {
+            name(step.from(), names);
+            if (shown.size() < cycle.size()) {
+                name(step.to(), names);
+            }
+        }
+        shown.forEach(step -> witness(step).ifPresent(reader -> name(reader, names)));
+        String end = cycle.size() == 2
+                ? "; so each has to come before the other"
+                : "; so each has to come before the next, and the last before the first";
+        return reason(cycle, names) + end;
+    }
+
+    /** The steps of a cycle, or of a long one the first ones and the last. */
+    private static List<Step> shown(Cycle cycle) {
+        List<Step> steps = new ArrayList<>(cycle.steps());
+        if (steps.size() > TOLD) {
+            steps.subList(TOLD - 1, steps.size() - 1).clear();
+        }
+        return steps;
+    }
+
+    private void name(int transaction, Map<Integer, String> names) {
+        names.putIfAbsent(transaction, "T" + numbers.applyAsInt(transaction));
+    }
+
+    /** Who read the longest list of a key, if that shows two appends in their order, or only the first. */
+    private OptionalInt witness(Step step) {
+        int longest = step.why() == Edge.WW ? longest(step.key()) : Writers.NONE;
+        return longest != Writers.NONE
+                        && shows(longest, step.from())
+                        && appends(step.from(), step.key()).count() > 0
+                        && appends(step.to(), step.key()).count() > 0
+                ? OptionalInt.of(writers.owner(longest))
+                : OptionalInt.empty();
+    }
+
+    private int longest(int key) {
+        int[] byKey = longest == null ? Versions.longest(on) : longest;
+        longest = byKey;
+        return byKey[key];
+    }
+
+    private boolean shows(int read, int writer) {
+        return IntStream.range(on.value(read), on.value(read) + on.length(read))
+                .map(place -> writers.of(on.key(read), on.element(place)))
+                .anyMatch(write -> write != Writers.NONE && writers.owner(write) == writer);
+    }
+
+    private List<Evidence> evidence(
+            Map<Integer, String> names, List<Cycle> cycles, List<Integer> more) {
+        Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
+        names.keySet().forEach(transaction -> keys(proof, transaction));
+        for (Cycle cycle : cycles) {
+            for (Step step : cycle.steps()) {
+                List<Integer> key = step.why() == Edge.SESSION || step.why() == Edge.TIME
+                        ? List.of()
+                        : List.of(step.key());
+                keys(proof, step.from()).addAll(key);
+                keys(proof, step.to()).addAll(key);
+                witness(step).ifPresent(reader -> keys(proof, reader).addAll(key));
+            }
+        }
+        more.forEach(transaction -> proof.computeIfAbsent(transaction, this::everything));
+        return evidence(proof);
+    }
+
+    /** The keys that matter of a transaction, which is part of the proof from now on. */
+    private static Set<Integer> keys(Map<Integer, Set<Integer>> proof, int transaction) {
+        return proof.computeIfAbsent(transaction, unused -> new TreeSet<>());
+    }
+
+    /** A transaction of unknown outcome only counts together with a read that saw it. */
+    private List<Evidence> evidence(Map<Integer, Set<Integer>> proof) {
+        for (int transaction : List.copyOf(proof.keySet())) {
+            if (on.outcome(transaction) == Outcome.INFO && writers.committed(transaction)) {
+                addReader(transaction, key -> true, proof);
+                IntStream.range(on.first(transaction), on.end(transaction))
+                        .filter(i -> on.ok(transaction) && !on.writes(i))
+                        .forEach(i -> addReader(transaction, key -> key == on.key(i), proof));
+            }
+        }
+        List<Evidence> evidence = new ArrayList<>();
+        proof.forEach((transaction, keys) ->
+                evidence.add(evidence(numbers.applyAsInt(transaction), transaction, keys)));
+        return evidence;
+    }
+
+    /** Adds a transaction that read one of some keys from a writer, unless the proof has one. */
+    private void addReader(int writer, IntPredicate keys, Map<Integer, Set<Integer>> proof) {
+        IntStream.concat(
+                        proof.keySet().stream().mapToInt(one -> one), IntStream.range(0, on.size()))
+                .filter(on::answered)
+                .flatMap(reader -> IntStream.range(on.first(reader), on.end(reader)))
+                .filter(read -> keys.test(on.key(read)) && saw(read, writer))
+                .findFirst()
+                .ifPresent(read -> {
+                    keys(proof, writer).add(on.key(read));
+                    keys(proof, writers.owner(read)).add(on.key(read));
+                });
+    }
+
+    /** Whether an operation read a write of a transaction. */
+    private boolean saw(int read, int writer) {
+        return switch (on.kind(read)) {
+            case READ, READ_BY_CONDITION ->
+                on.value(read) != Transactions.UNKNOWN && owner(read) == writer;
+            case READ_LIST -> shows(read, writer);
+            case WRITE, APPEND -> false;
+        };
+    }
+
+    private String reason(Cycle cycle, Map<Integer, String> names) {
+        Step first = cycle.steps().get(0);
+        Step last = cycle.steps().get(1);
+        if (cycle.size() == 2 && first.why().missed() && last.why() == Edge.WR) {
+            return half(last, first, names);
+        }
+        if (cycle.size() == 2 && first.why() == Edge.WR && last.why().missed()) {
+            return half(first, last, names);
+        }
+        List<String> clauses =
+                shown(cycle).stream().map(step -> clause(step, names)).toList();
+        int end = clauses.size() - 1;
+        int left = cycle.size() - shown(cycle).size();
+        return String.join(", ", clauses.subList(0, end))
+                + (left == 0 ? "" : ", so on through " + left + " more")
+                + ", and " + clauses.get(end);
+    }
+
+    /** One transaction saw only a part of the writes of the other. */
+    private String half(Step seen, Step missed, Map<Integer, String> names) {
+        if (seen.key() == missed.key()) {
+            return names.get(seen.to()) + " saw " + names.get(seen.from()) + "'s "
+                    + write(seen.from(), seen.key(), false) + " in one read of "
+                    + on.keys().text(seen.key()) + " and missed it in another";
+        }
+        return names.get(seen.to()) + " saw " + names.get(seen.from()) + "'s "
+                + write(seen.from(), seen.key(), false) + " but missed its "
+                + write(missed.to(), missed.key(), true);
+    }
+
+    private String clause(Step step, Map<Integer, String> names) {
+        String from = names.get(step.from());
+        String to = names.get(step.to());
+        return switch (step.why()) {
+            case WW -> overwritten(step, names);
+            case WR -> to + " saw " + from + "'s " + write(step.from(), step.key(), false);
+            case RW, CONDITION ->
+                from + " missed " + to + "'s " + write(step.to(), step.key(), true)
+                        + (seenToo(step) ? " in one of its reads" : "");
+            case SESSION -> to + " followed " + from + " in the same session";
+            case TIME -> from + " had returned before " + to + " was called";
+        };
+    }
+
+    private String overwritten(Step step, Map<Integer, String> names) {
+        String from = names.get(step.from()) + "'s ";
+        String to = names.get(step.to()) + "'s ";
+        OptionalInt witness = witness(step);
+        if (witness.isEmpty()) {
+            return to + write(step.to(), step.key(), true) + " came after " + from
+                    + write(step.from(), step.key(), false);
+        }
+        int key = step.key();
+        int begin = appends(step.from(), key).map(this::place).min().orElseThrow();
+        int second = appends(step.to(), key)
+                .filter(append -> place(append) > begin)
+                .findFirst()
+                .orElse(appends(step.to(), key).max().orElseThrow());
+        int first = appends(step.from(), key)
+                .filter(append -> place(append) == begin || place(append) < place(second))
+                .max()
+                .orElseThrow();
+        String reader = names.get(witness.getAsInt());
+        return place(second) < on.length(longest(key))
+                ? reader + " saw " + to + write(second) + " after " + from + write(first)
+                : reader + " read a list that has " + from + write(first) + " but lacks " + to
+                        + write(second) + " (which committed and so must be later)";
+    }
+
+    /** The place of an item in the longest list that was read; the length of that list if it lacks it. */
+    private int place(int append) {
+        int read = longest(on.key(append));
+        return IntStream.range(0, on.length(read))
+                .filter(i -> on.element(on.value(read) + i) == on.value(append))
+                .findFirst()
+                .orElse(on.length(read));
+    }
+
+    /** Whether a transaction that missed a write has another read, which shows it. */
+    private boolean seenToo(Step missed) {
+        return IntStream.range(on.first(missed.from()), on.end(missed.from()))
+                .filter(i -> on.key(i) == missed.key())
+                .anyMatch(i -> !on.byCondition(i) && saw(i, missed.to()));
+    }
+
+    private int owner(int read) {
+        int write = writers.of(on.key(read), on.value(read));
+        return write == Writers.NONE ? Writers.NONE : writers.owner(write);
+    }
+
+    /** {@code write x=1}: the first or the last one of a key. */
+    private String write(int transaction, int key, boolean first) {
+        String text = "write of " + on.keys().text(key);
+        for (int i = on.first(transaction); i < on.end(transaction); i++) {
+            if (on.key(i) == key && on.writes(i)) {
+                text = write(i);
+                if (first) {
+                    return text;
+                }
+            }
+        }
+        return text;
+    }
+
+    private String write(int operation) {
+        return on.kind(operation) == Kind.APPEND
+                ? "append of " + on.values().text(on.value(operation)) + " to "
+                        + on.keys().text(on.key(operation))
+                : on.text(operation);
+    }
+
+    private Evidence evidence(int number, int transaction, Set<Integer> keys) {
+        int length = on.end(transaction) - on.first(transaction);
+        List<String> told = new ArrayList<>();
+        for (int i = on.first(transaction); i < on.end(transaction); i++) {
+            if (length <= SHORT || keys.contains(on.key(i))) {
+                told.add(on.text(i));
+            }
+        }
+        String more = told.size() < length ? ", and more" : "";
+        String outcome = switch (on.outcome(transaction)) {
+            case OK -> "";
+            case FAIL -> " (aborted)";
+            case INFO ->
+                on.ok(transaction)
+                        ? " (outcome unknown, but seen; its reads follow from its writes)"
+                        : " (outcome unknown, but seen)";
+        };
+        return new Evidence(
+                transaction,
+                on.call(transaction) * MILLISECOND,
+                "T" + number + ", " + on.client(transaction) + ": " + String.join(", ", told) + more
+                        + outcome);
+    }
+}

@@ -1,0 +1,188 @@
+package dev.anachron.check.txn;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Some transactions whose writes may have come in several orders, and all that is certain about
+ * them. Versions and transactions are numbered from 0.
+ */
+final class VersionOrderProblem {
+    /** Tells for each key the place from which its versions may be in the wrong order. */
+    interface Loose {
+        int from(int key);
+    }
+
+    /** A read of a version, or of a key before its first one. */
+    record Read(int reader, int operation, boolean byCondition) {}
+
+    private final int[] transactions;
+    /** By version: its writer, its key, its place among all versions, and the operation. */
+    private final List<int[]> versions = new ArrayList<>();
+
+    private final Map<Integer, List<Integer>> byKey = new LinkedHashMap<>();
+    private final List<List<Read>> reads = new ArrayList<>();
+    private final Map<Integer, List<Read>> initial = new LinkedHashMap<>();
+    /** The start, end and label of each edge that does not depend on the order of writes. */
+    private final List<int[]> fixed = new ArrayList<>();
+
+    private final List<BitSet> sure = new ArrayList<>();
+
+    /**
+     * Takes some transactions of a history.
+     *
+     * @param versions all versions, in an order that may be wrong from {@code loose} on
+     * @param graph the graph of the whole history, for its times
+     * @param some these transactions, in the order of their calls
+     * @param fixed the transactions whose writes keep their places
+     */
+    VersionOrderProblem(
+            Transactions on,
+            Writers writers,
+            Versions versions,
+            Loose loose,
+            Reads reads,
+            Graph graph,
+            int[] some,
+            BitSet fixed) {
+        this.transactions = some;
+        Map<Integer, Integer> byPlace = new LinkedHashMap<>();
+        for (int transaction : some) {
+            for (int i = on.first(transaction); i < on.end(transaction); i++) {
+                int place = on.writes(i) ? versions.place(i) : Versions.NONE;
+                if (place != Versions.NONE) {
+                    byPlace.put(place, this.versions.size());
+                    byKey.computeIfAbsent(on.key(i), key -> new ArrayList<>())
+                            .add(this.versions.size());
+                    this.versions.add(new int[] {local(transaction), on.key(i), place, i});
+                    this.reads.add(new ArrayList<>());
+                }
+            }
+        }
+        for (int transaction : some) {
+            for (int i = on.first(transaction);
+                    on.ok(transaction) && i < on.end(transaction);
+                    i++) {
+                int saw = reads.saw(i);
+                Read read = new Read(local(transaction), i, on.byCondition(i));
+                if (saw == Reads.INITIAL) {
+                    initial.computeIfAbsent(on.key(i), key -> new ArrayList<>()).add(read);
+                } else if (saw != Reads.NONE && local(writers.owner(saw)) >= 0) {
+                    this.fixed.add(new int[] {
+                        local(writers.owner(saw)), read.reader(), Edge.WR.label(on.key(i))
+                    });
+                    Integer version = byPlace.get(versions.place(saw));
+                    if (version != null) {
+                        this.reads.get(version).add(read);
+                    }
+                }
+            }
+        }
+        order(loose, fixed);
+        time(on, graph);
+    }
+
+    private void order(Loose loose, BitSet kept) {
+        for (int i = 0; i < versions.size(); i++) {
+            sure.add(new BitSet());
+        }
+        byKey.forEach((key, some) -> {
+            for (int one : some) {
+                for (int other : some) {
+                    int place = versions.get(one)[2];
+                    boolean known = place < loose.from(key)
+                            || writer(one) == writer(other)
+                            || kept.get(transactions[writer(one)])
+                            || kept.get(transactions[writer(other)]);
+                    if (known && place < versions.get(other)[2]) {
+                        sure.get(one).set(other);
+                    }
+                }
+            }
+        });
+    }
+
+    private void time(Transactions on, Graph graph) {
+        for (int one = 0; one < transactions.length; one++) {
+            for (int other = one + 1; other < transactions.length; other++) {
+                if (on.answered(transactions[one])
+                        && on.session(transactions[one]) == on.session(transactions[other])) {
+                    fixed.add(new int[] {one, other, Edge.SESSION.label()});
+                }
+                if (graph.returnedBefore(transactions[one], transactions[other])) {
+                    fixed.add(new int[] {one, other, Edge.TIME.label()});
+                }
+            }
+        }
+    }
+
+    /**
+     * The number of a transaction of the history in this puzzle; negative if it does not belong to
+     * it.
+     */
+    private int local(int transaction) {
+        return Arrays.binarySearch(transactions, transaction);
+    }
+
+    int size() {
+        return transactions.length;
+    }
+
+    /** The number of a transaction in the history. */
+    int transaction(int local) {
+        return transactions[local];
+    }
+
+    int versions() {
+        return versions.size();
+    }
+
+    int writer(int version) {
+        return versions.get(version)[0];
+    }
+
+    int key(int version) {
+        return versions.get(version)[1];
+    }
+
+    /** The operation that wrote a version. */
+    int write(int version) {
+        return versions.get(version)[3];
+    }
+
+    /** The place of a version among all versions of the history. */
+    int place(int version) {
+        return versions.get(version)[2];
+    }
+
+    Iterable<List<Integer>> keys() {
+        return byKey.values();
+    }
+
+    /** All versions of the same key. */
+    List<Integer> sameKey(int version) {
+        return byKey.getOrDefault(key(version), List.of());
+    }
+
+    List<Read> readsOf(int version) {
+        return reads.get(version);
+    }
+
+    /** The reads that saw a key before its first version. */
+    List<Read> firstReads(int key) {
+        return initial.getOrDefault(key, List.of());
+    }
+
+    List<int[]> fixed() {
+        return fixed;
+    }
+
+    /** By version, the versions that certainly come later. */
+    List<BitSet> sure() {
+        return sure.stream().map(one -> (BitSet) one.clone()).toList();
+    }
+}
