@@ -170,7 +170,11 @@ public record Judged(
                 .filter(finding -> isEmpty(finding)
                         || (isUnmet(finding) && !proof(finding).isEmpty())
                         || (Waits.isAbout(finding.checker())
-                                && Waits.hasStory(finding.checker(), dossier)))
+                                && (Waits.hasStory(finding.checker(), dossier)
+                                        || (isUnmet(finding)
+                                                && !run.trace().events().isEmpty()
+                                                && Waits.longestNanos(finding.checker(), dossier)
+                                                        > 0))))
                 .toList();
     }
 

@@ -10,11 +10,14 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.measure.FreshReads;
+import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.engine.Run;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Judged.Met;
+import dev.anachron.report.Odds;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Compares;
@@ -171,10 +174,24 @@ public final class Judgement {
         Measures.beyond(measures, named(simulated.variant()))
                 .forEach(more -> numbers.add(named(more).with(more.measure(dossier))));
         Judged unmet = new Judged(simulated.variant(), run, findings, numbers, List.of());
+        if (IsolationChecker.judges(run.history())) {
+            TransactionNumbers.of(unmet.dossier())
+                    .takeOver(
+                            TransactionNumbers.of(dossier),
+                            findings.stream().map(Finding::verdict).toList());
+        }
         List<Met> expectations = simulated.variant().expectations().stream()
                 .map(expectation -> compare(expectation, unmet))
                 .toList();
-        return new Judged(simulated.variant(), run, findings, numbers, expectations);
+        return new Judged(
+                simulated.variant(),
+                run,
+                unmet.dossier(),
+                findings,
+                numbers,
+                expectations,
+                null,
+                Odds.UNKNOWN);
     }
 
     private static Measured named(Measure measure) {

@@ -146,7 +146,7 @@ final class CopyAuditor {
         Command command = change.command();
         Fact.Append there = book.log.get(change.version().position());
         if (there != null) {
-            return there.entry().equals(change.version())
+            return (there.entry().equals(change.version()) || change.version().epoch() == 0)
                     && there.content().equals(content(change, there));
         }
         return book.versions.contains(change.version())
@@ -159,7 +159,9 @@ final class CopyAuditor {
         return trace.of(Noted.class)
                 .filter(noted -> told != null && noted.atNanos() <= told.returnedNanos())
                 .flatMap(noted -> Stream.ofNullable(Ledger.entry(noted.fact())))
-                .filter(append -> append.entry().equals(change.version()))
+                .filter(append -> append.entry().equals(change.version())
+                        || (change.version().epoch() == 0
+                                && append.entry().position() == change.version().position()))
                 .reduce((one, later) -> later)
                 .orElse(otherwise)
                 .content();

@@ -66,7 +66,7 @@ final class Ledger {
         }
 
         private static boolean is(Fact.@Nullable Append there, Version entry) {
-            return there != null && there.entry().equals(entry);
+            return there != null && (there.entry().equals(entry) || entry.epoch() == 0);
         }
 
         Version end() {

@@ -83,13 +83,13 @@ class RightAnswersTest {
     @ParameterizedTest(name = "{0}, {1}, {2}: {3}")
     @CsvSource(delimiter = '|', textBlock = """
         late-hint               | hints-outlive-marks | durability      | \
-        n2 got write x=1 from w, which had kept it as a hint for another node.                    | took write x=1
+        n2 got c1's write x=1 from w, which had kept it as a hint for another node.                    | took write x=1
         leader-before-the-write | base                | durability      | \
         n1 had write x=1 then, n2 and n3 did not.                                                 | ended at 1@1
         own-write-from-the-disk | base                | durability      | \
-        n1 still had write x=1 on its disk.                                                       | something new
+        n1 still had c1's write x=1 on its disk.                                                       | something new
         two-additions-at-once   | base                | linearizable    | \
-        So each was answered before its node knew of the other.                                   | not counted
+        So each was answered by a node that did not have the other.                                   | not counted
         rings-by-two-clocks     | a-step-apart        | linearizable    | \
         The wall clock of n1 was 3 s ahead.                                                       | did not answer
         disk-from-a-backup      | base                | durability      | \

@@ -33,15 +33,20 @@ class StoryCasesTest {
         paused-nodes-hear       |   | went to n2 and n3, which were paused & The cause is the pause              | hearing
         nemesis-raft            | 9 | went to n1 and n3, which were paused & The cause is the pause              | hearing
         nemesis-raft            | 7 | n1 and n2 voted for it & were held back & The cause is the jam             | did not stand
-        paxos-minority          |   | 1.159 s  n3 became distinguished proposer & The cause is the loss of messages | no node led for 3
+        paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | no node led for 3
         discovery               |   | went to s1, which was paused & 3.813 s  caller was told                    | told of none
         2pc-powercut            |   | n2 lost power. & The disk of n2 did not have T1's write a1=89.             | dirty write
         2pc-partition           |   | waited for n2 to execute a statement & The cause is the partition          | not known
         cache-layers-stale      |   | why staleness.max is 4.18 s & Fetch messages from mid to origin were lost  | not known
         watchers-down           |   | s1 and s2 paused. & ; Missed messages from s3 went to s1 and s2 | not known
-        nemesis-zab             | 7 | Messages from n1 and n2 were held back from here on. & the jam at 1.400 s  | not known
+        nemesis-zab             | 7 | Messages from n1 and n2 were held back from here on. & jam at 1.400 s  | not known
         nemesis-quorum          | 8 | 3.030 s  2 Put messages from n1 to n2 and n3 were lost.                    | does not show why
         nemesis-quorum          | 3 | So c1 got no answer                                                        | does not show why
+        long-after-a-failover   |   | The causes are the disk fault at 1.000 s and the power cut at 1.200 s      | not known
+        short-outage            |   | So c1 got no answer for 215 ms: no node led                                | not known
+        late-writer             |   | So c1 wrote while c2 held the lock.                                        | both wrote
+        acceptors-forget        |   | n1, n2 and n3 had write x=2801 then.                                       | did not.
+        paxos-without-leader    |   | each waited for a majority of the acceptors to choose the command          | no node led
         nemesis-quorum          | 7 | So c1 got no answer                                                        | does not show why
         """)
     void aRun(String scenario, @Nullable String seed, String said, String unsaid) {
@@ -65,6 +70,17 @@ class StoryCasesTest {
         assertThat(told.substring(told.indexOf("n1 crashed.")))
                 .contains("No node led")
                 .doesNotContain("the leader");
+    }
+
+    /** The first verdict that is printed is not the first that named a transaction. */
+    @Test
+    void aVerdictAndItsStoryUseTheSameNumbers() {
+        assertThat(ran("run", "two-anomalies", "--no-report").out())
+                .contains(
+                        "T4 saw T3's write a2=104",
+                        "T3 (c1) wrote a2=104.",
+                        "T1 and T2 both read a1",
+                        "T1 (c1) read a1=87.");
     }
 
     @Test

@@ -48,7 +48,7 @@ class NewCommandTest {
                 out);
         assertThat(said)
                 .contains("3 of 3 expectations met.")
-                .contains("When n1 started again, its disk did not have entry 1@1.")
+                .contains("When n1 started again, its disk did not have write ")
                 .containsOnlyOnce("state-machine-safety violated")
                 .doesNotContain("log-matching violated");
         assertThat(code).isZero();

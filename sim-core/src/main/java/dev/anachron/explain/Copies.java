@@ -26,6 +26,7 @@ final class Copies implements ClusterTimeline.Observer {
     private final Presence presence;
     private final long endNanos;
     private final SortedSet<NodeId> holders = new TreeSet<>();
+    private final Set<NodeId> gotten = new TreeSet<>();
 
     /** By node, the fact with which it first had the change. */
     final SortedMap<NodeId, Noted> gains = new TreeMap<>();
@@ -89,6 +90,9 @@ final class Copies implements ClusterTimeline.Observer {
         if (presence.has(state)) {
             holders.add(node);
             gains.putIfAbsent(node, noted);
+            if (isKeeper(state)) {
+                gotten.add(node);
+            }
         } else if (!starts && holders.remove(node)) {
             losses.put(noted, presence.loss(change, noted));
         }
@@ -127,9 +131,17 @@ final class Copies implements ClusterTimeline.Observer {
     /** The holders that have the change itself, not only a write that overwrote it. */
     List<NodeId> keepers() {
         return holders.stream()
-                .filter(node -> !(presence instanceof VersionPresence versions)
-                        || versions.includes(Objects.requireNonNull(states.get(node))))
+                .filter(node -> isKeeper(Objects.requireNonNull(states.get(node))))
                 .toList();
+    }
+
+    private boolean isKeeper(ReplicaState holder) {
+        return !(presence instanceof VersionPresence versions) || versions.includes(holder);
+    }
+
+    /** Whether a node ever had the change itself. */
+    boolean got(NodeId node) {
+        return gotten.contains(node);
     }
 
     Presence presence() {

@@ -59,7 +59,12 @@ final class EntryPresence implements Copies.Presence {
     }
 
     private boolean is(Version version, Described other) {
-        return version.equals(entry) && (content == null || content.equals(other));
+        // An entry without an epoch was accepted in some ballot.
+        return (version.equals(entry)
+                        || (entry.epoch() == 0
+                                && content != null
+                                && version.position() == entry.position()))
+                && (content == null || content.equals(other));
     }
 
     @Override

@@ -264,6 +264,14 @@ public final class Explanation {
                                 .toList(),
                         way.clocks()))
                 .toList();
+        // Faults that strike after the story break the promise in another place.
+        List<Conclusion.Cause.Way> inTime = ways.stream()
+                .filter(way ->
+                        way.faults().stream().allMatch(strike -> strike.atNanos() <= atNanos))
+                .toList();
+        if (!inTime.isEmpty() && inTime.size() < ways.size()) {
+            return Optional.of(new Conclusion.Cause(atNanos, inTime, false));
+        }
         boolean disturbed = strikes.stream()
                         .anyMatch(strike -> strike.atNanos() <= atNanos
                                 && causes.effective().test(strike))

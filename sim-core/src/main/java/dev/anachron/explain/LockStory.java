@@ -90,7 +90,9 @@ final class LockStory {
         story.add(new Step.TakenLate(late.atNanos(), write, late, newer));
         story.goBackFrom(late);
         boolean both = next != null
-                && since(next, history).anyMatch(one -> one.command() instanceof Command.Write);
+                && since(next, history)
+                        .anyMatch(one -> one.command() instanceof Command.Write other
+                                && other.token() == next.token());
         return story.end(
                 own.given().atNanos(),
                 late.atNanos(),

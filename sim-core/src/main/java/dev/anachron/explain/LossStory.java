@@ -28,9 +28,7 @@ final class LossStory {
             long lostNanos =
                     election != null ? election.atNanos() : story.latestNanos(told.returnedNanos());
             paths.tellMessages(
-                    lacking.stream()
-                            .filter(node -> !copies.gains.containsKey(node))
-                            .toList(),
+                    lacking.stream().filter(node -> !copies.got(node)).toList(),
                     Math.max(lostNanos, told.returnedNanos()));
             tellLoweredGuarantee(told, story);
         }

@@ -56,7 +56,10 @@ record MissedChange(@Nullable Change change, @Nullable Value item, Conclusion co
                         && !one.version().equals(Version.NONE)
                         && lacks(answer, one, missed, earlier, part))
                 .findFirst();
-        if (named.isEmpty() && wentBack != null && (older || dropped != null || missed.isEmpty())) {
+        if (named.isEmpty()
+                && before != null
+                && wentBack != null
+                && (older || dropped != null || missed.isEmpty())) {
             return new MissedChange(shownBy(before, dropped, history, order), dropped, wentBack);
         }
         Optional<Operation> acknowledged = named.or(() -> missed.stream()
@@ -66,11 +69,11 @@ record MissedChange(@Nullable Change change, @Nullable Value item, Conclusion co
         if (acknowledged.isPresent()) {
             Operation write = acknowledged.get();
             Change change = Change.of(write);
-            boolean own = older && before.client().equals(answer.client());
+            boolean own = older && before != null && before.client().equals(answer.client());
             return new MissedChange(
                     change,
                     item(write.command()),
-                    own
+                    own && wentBack != null
                             ? wentBack
                             : new Conclusion.Stale(
                                     answer.returnedNanos(),

@@ -2,6 +2,7 @@ package dev.anachron.explain;
 
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.history.Operation;
 
 import java.util.List;
 
@@ -32,11 +33,11 @@ public final class Narrator {
         } else {
             text = new ConclusionSentences(notation).of((Conclusion) claim);
         }
+        Operation operation = claim instanceof Claim.OfOperation one
+                ? one.operation()
+                : claim instanceof Conclusion.Lost lost ? lost.change().operation() : null;
         return new Evidence(
-                claim instanceof Claim.OfOperation one ? one.operation().id() : -1,
-                claim.atNanos(),
-                text,
-                notation.named());
+                operation == null ? -1 : operation.id(), claim.atNanos(), text, notation.named());
     }
 
     /** A claim about a stretch of time as a clause, without its times and numbers. */

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -101,17 +102,16 @@ final class OutageStory {
                 .filter(path -> covers(path, 4)
                         && !(withoutLeader && ((Path.Refused) path).askers().contains(client)))
                 .toList();
-        Optional<Path> betweenNodes = refusals.stream()
-                .filter(path ->
-                        covers(path, 2) && !((Path.Refused) path).askers().contains(client))
-                .findFirst();
+        Optional<Path> lasting =
+                refusals.stream().filter(path -> covers(path, 2)).findFirst();
+        waited.stream()
+                .filter(path -> withoutLeader || ((Path.Waited) path).nodes().contains(client))
+                .reduce((one, other) ->
+                        lasting.isEmpty() && other.atNanos() > one.atNanos() ? other : one)
+                .ifPresent(seen::add);
         Stream<Path> confirmed = lost.stream()
                 .filter(some -> paths.messages.isNeeded((Path.Messages) some))
-                .filter(some -> !withoutLeader || betweenNodes.isEmpty() || !isToFormerLeader(some))
                 .sorted(Comparator.comparing(some -> withoutLeader && isToFormerLeader(some)));
-        if (withoutLeader && betweenNodes.isEmpty()) {
-            waited.stream().max(Comparator.comparingLong(Path::atNanos)).ifPresent(seen::add);
-        }
         Stream.of(
                         load.stream(),
                         confirmed,
@@ -120,10 +120,11 @@ final class OutageStory {
                 .flatMap(some -> some)
                 .findFirst()
                 .ifPresent(seen::add);
-        Stream.concat(load.stream().filter(Path.Queue.class::isInstance), betweenNodes.stream())
+        Stream.concat(load.stream().filter(Path.Queue.class::isInstance), lasting.stream())
                 .filter(path -> !seen.contains(path))
                 .limit(1)
                 .forEach(seen::add);
+        tellOtherFaults(ends.stream().filter(paths.messages::isNeeded).toList(), seen);
         // A client whose request is still on its way, or with a node, has no reason to send
         // anything.
         paths.silence()
@@ -138,13 +139,30 @@ final class OutageStory {
         return seen;
     }
 
-    /** What happened to most requests. Answers that put the client off say less than the other ends. */
+    /** One outage may have several faults, each for a part of its time. */
+    private void tellOtherFaults(List<Path.Messages> ends, List<Path> seen) {
+        for (Path.Messages some : ends) {
+            if (seen.size() <= OF_A_KIND_AT_MOST + 1
+                    && covers(some, 5)
+                    && seen.stream()
+                            .noneMatch(path -> path instanceof Path.Messages other
+                                    && Objects.equals(other.fault(), some.fault()))) {
+                story.add(some);
+                seen.add(some);
+            }
+        }
+    }
+
+    /** What happened to most requests. A node's own reason says most, and an answer that puts the client off least. */
     private static List<Path> commonest(List<Path> atClient, RequestPaths paths) {
         List<Path> all =
                 atClient.stream().filter(path -> mayConclude(path, paths)).toList();
         return all.stream()
                 .filter(path -> 3 * count(path) > count(all.get(0)))
-                .min(Comparator.comparing(Path.PutOff.class::isInstance))
+                .min(Comparator.comparingInt(path ->
+                        path instanceof Path.Unanswered kept && !kept.what().isEmpty()
+                                ? 0
+                                : path instanceof Path.PutOff ? 2 : 1))
                 .stream()
                 .toList();
     }
@@ -223,7 +241,12 @@ final class OutageStory {
                 .limit(OF_A_KIND_AT_MOST)
                 .forEach(this::tellCandidate);
         Path.Leaderless longest = longestWithoutLeader();
-        if (story.timeline().roles().isEmpty() || !covers(longest, 4)) {
+        boolean served = story.part.history().operations().stream()
+                .anyMatch(one -> one.ok()
+                        && !one.isRead()
+                        && one.invokedNanos() >= longest.atNanos()
+                        && one.returnedNanos() <= longest.untilNanos());
+        if (served || story.timeline().roles().isEmpty() || !covers(longest, 4)) {
             return List.of();
         }
         story.add(longest);

@@ -35,8 +35,8 @@ record PathSentences(Notation say) {
                     + say.name(requests.client()) + until
                     + (requests.what().isEmpty()
                             ? ", and kept " + (requests.count() == 1 ? "it" : "them") + " waiting."
-                            : ", and " + each(requests.nodes()) + "waited for " + requests.what()
-                                    + ".");
+                            : ", and then " + each(requests.nodes()) + "waited for "
+                                    + requests.what() + ".");
         } else if (path instanceof Path.Leaderless none) {
             return "No node " + (none.shard().isEmpty() ? "" : "of " + none.shard() + " ")
                     + "led from here on" + until + ".";

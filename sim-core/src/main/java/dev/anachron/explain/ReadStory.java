@@ -122,8 +122,14 @@ final class ReadStory {
         List<NodeId> lacking = copies.presence() instanceof VersionPresence versions
                 ? ofVersions(change, paths, versions)
                 : ofLog(change, paths);
+        // A node that had it and lost it could have got it back from the others.
+        List<NodeId> concerned = lacking.stream().allMatch(copies::got) && !copies.losses.isEmpty()
+                ? story.part.shard().nodes()
+                : lacking;
         paths.tellMessages(
-                lacking.stream().filter(node -> !copies.gains.containsKey(node)).toList(),
+                concerned.stream()
+                        .filter(node -> !copies.gains.containsKey(node))
+                        .toList(),
                 answeredNanos);
         return paths.madeNanos(answer.invokedNanos());
     }

@@ -115,12 +115,15 @@ final class TransactionStory {
         }
         String name = TransactionNames.of(
                 progress(all.get(0)).client(), progress(all.get(0)).serial());
-        boolean seen = involved.stream()
-                .flatMap(TransactionStory::actions)
-                .anyMatch(read -> TransactionNames.writer(read).equals(name)
-                        && actions(operation)
-                                .noneMatch(write -> write.kind().writes()
-                                        && write.writer().equals(read.writer())));
+        boolean known = actions(operation).findAny().isPresent()
+                || progress(all.get(all.size() - 1)).stage() != Stage.COMMITTED;
+        boolean seen = known
+                && involved.stream()
+                        .flatMap(TransactionStory::actions)
+                        .anyMatch(read -> TransactionNames.writer(read).equals(name)
+                                && actions(operation)
+                                        .noneMatch(write -> write.kind().writes()
+                                                && write.writer().equals(read.writer())));
         return seen || aborted == all.size() - 1
                 ? all.subList(0, aborted + 1)
                 : all.subList(aborted + 1, all.size());

@@ -87,7 +87,8 @@ final class VersionPresence implements Copies.Presence {
             Version version = stored.version();
             if (had && merges() && noted.cause() != TraceEvent.NO_INPUT) {
                 merged.computeIfAbsent(noted.node(), unused -> new TreeSet<>()).add(version);
-            } else if (!including.isEmpty()
+            } else if (!merges()
+                    && !including.isEmpty()
                     && !has(state)
                     && order.precedes(version, change.version())) {
                 older.put(

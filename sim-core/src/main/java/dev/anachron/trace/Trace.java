@@ -80,7 +80,14 @@ public record Trace(
         Shards alone = Shards.undivided(shard.nodes());
         Aftermath near = aftermath.of(party -> !shards.isElsewhere(party, shard));
         return new Trace(
-                new ShardEvents(events, shards, shard), hash, alone, visibility, near, reasons);
+                new ShardEvents(events, shards, shard),
+                hash,
+                alone,
+                visibility,
+                near,
+                reasons.stream()
+                        .filter(reason -> !shards.isElsewhere(reason.node(), shard))
+                        .toList());
     }
 
     /** One trace per shard; the whole trace if the cluster is not divided. */

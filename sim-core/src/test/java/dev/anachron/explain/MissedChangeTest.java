@@ -9,6 +9,7 @@ import dev.anachron.check.TraceText;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class MissedChangeTest {
@@ -26,7 +27,7 @@ class MissedChangeTest {
         assertThat(item(reads, new History(reads))).isEqualTo(Value.of(7));
     }
 
-    private static Value item(List<Operation> reads, History history) {
+    private static @Nullable Value item(List<Operation> reads, History history) {
         return MissedChange.of(reads.get(1), reads, new Dossier(history, TraceText.parse("")))
                 .item();
     }

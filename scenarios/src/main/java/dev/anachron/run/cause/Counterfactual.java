@@ -83,9 +83,8 @@ record Counterfactual(
     }
 
     /**
-     * The same, if a number would break the promise without any disturbance, too. Then what counts is what made it much
-     * worse: the first election may take longer than a limit, and an outage later ten times as long. Of elections, each
-     * has its own cause.
+     * The same, if a number has to be nearer to this one than to that of a run without any disturbance: a failover may take
+     * longer than a limit, and the outage of this run ten times as long. Of elections, each has its own cause.
      */
     static Counterfactual of(Finding finding, Judged judged, Disturbed disturbed) {
         Counterfactual plain = of(finding, judged);
@@ -101,7 +100,6 @@ record Counterfactual(
         }
         double anyway = plain.number(disturbed.with(new BitSet()));
         boolean worse = !Double.isNaN(anyway)
-                && !plain.limit.kept().test(anyway)
                 && isFurther(plain.limit, actual, anyway)
                 && FIFTH * Math.abs(actual - anyway) > Math.max(Math.abs(actual), Math.abs(anyway));
         return worse

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -100,25 +102,25 @@ class CatalogueOutagesTest {
     /** The cause is the one that the story's sources name, or the mistake that the variant has. */
     @ParameterizedTest(name = "{0}, {1}")
     @CsvSource(delimiter = '|', textBlock = """
-                    patroni-lock       | lock                 | p1, the primary, did not hear a majority of the watchers
-                    kafka-kip-966      | in-sync              | no node led, because k1, k2 and k3 promoted none
-                    dns-ttl            | origin-down          | resolver could not reach origin
-                    generals           | disloyal-commander   | the nodes decided on "retreat" instead
-                    lock-queue         | create-again         | it waited for a change, and was told of none
-                    power-cut-unsynced | leader-keeps-power   | n2 and n3 could not take what n1, the leader, sent
-                    mixed-versions     | half-upgraded        | no node led, because a and c got no vote from each other
-                    pre-vote-rules     | restart-timer        | no node led, because a, c and d did not stand for election
-                    pre-vote-rules     | refuse-for-old-leader | no node led, because b took a for the leader
-                    split-vote         | equal                | no node led, because n1, n2, n3, n4 and n5 split the votes
-                    leaseholder        | lease-apart          | n1, which it asked, could not reach n3, the leader
-                    add-before-remove  | add-first            | the leader that it asked, had no majority
-                    dead-server-cleanup | cleanup             | no node led, because only n1 and n3 had a vote, and n1 was down
-                    two-sentinels      | two-machines         | no node led, because too many watchers were down: s1
+                    patroni-lock       | lock                 | it had no lease, since no majority of the watchers had confirmed it
+                    kafka-kip-966      | in-sync              | k1, k2 and k3 each waited for a replica fit to promote
+                    dns-ttl            | origin-down          | Fetch messages from resolver went to origin, which was down
+                    generals           | disloyal-commander   | after it had last decided on retreat
+                    lock-queue         | create-again         | c2 waited for
+                    power-cut-unsynced | leader-keeps-power   | n2 and n3 each refused the AppendEntries of n1
+                    mixed-versions     | half-upgraded        | a refused the PreVote of c
+                    pre-vote-rules     | restart-timer        | a, c and d each waited for its election time-out, which each request of e started again
+                    pre-vote-rules     | refuse-for-old-leader | b refused the PreVote of a (it still took a for the leader
+                    split-vote         | equal                | it had already voted for itself in that term
+                    leaseholder        | lease-apart          | messages from n1 to n3 were lost in the partition
+                    add-before-remove  | add-first            | n1, which it asked, waited for a majority to store the entry
+                    dead-server-cleanup | cleanup             | n3 waited for the votes of a majority of the voters (n1 and n3)
+                    two-sentinels      | two-machines         | s2 waited for a majority of the watchers (s1 and s2)
                     metadata-storm     | impatient            | metadata was busy with requests that clients had already repeated
-                    roblox-2021        | slow-log             | n1 waited for its slow disk
-                    arbiter            | with-arbiter         | s was down and a kept no data, so that no write was on a majority
-                    preferred-leader   | hands-over           | n2, the leader, wanted to hand over to n1, which did not take over
-                    cloudflare-2020    | half-dead-switch     | 4 times a leader gave up because n1 had begun a later term
+                    roblox-2021        | slow-log             | n1 needed 2 s for one write to its disk
+                    arbiter            | with-arbiter         | which the arbiter a could not do
+                    preferred-leader   | hands-over           | it was handing its leadership over to n1
+                    cloudflare-2020    | half-dead-switch     | 4 times a leader gave up for a later term that n1 had begun
                     """)
     void theStoryNamesTheMainCause(String name, String variant, String cause) throws Exception {
         Scenario scenario =
@@ -130,9 +132,12 @@ class CatalogueOutagesTest {
         Judged judged = Judgement.check(
                         List.of(new Simulated(told, Simulation.run(told.setup(), scenario.seed()))))
                 .get(0);
-        assertThat(judged.unanswered())
-                .anySatisfy(finding -> assertThat(judged.story(finding))
-                        .anySatisfy(step -> assertThat(step.text()).contains(cause)));
+        assertThat(judged.unanswered().stream()
+                        .flatMap(finding -> judged.story(finding).stream())
+                        .map(Evidence::text)
+                        .filter(text -> text.startsWith("So "))
+                        .collect(Collectors.joining("\n")))
+                .contains(cause);
     }
 
     private static boolean isKept(Limit limit, Setup setup, long seed) {

@@ -44,14 +44,14 @@ class OutagesTest {
 
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', textBlock = """
-            | crash: [n1, n2]                      | n3 heard none of the 2 other nodes | no node led
-            | partition: { from: [n2, n3], to: n1 } | n2 and n3 went on hearing n1 until | n1, the leader that it asked, had no majority
-            | loss: { share: 100%, from: c1 }       | were lost until 7.000 s (loss       | it could not reach n1
-            , disk: { write: 1ms } | disk: { on: all, slow: 800ms } | to its disk.      | waited for its slow disk
-            , settings: { separate-heartbeats: true } | disk: { on: n1, stall: true } | for one write to its disk.         | n1 waited for its slow disk
-            | pause: all                          | n1, n2 and n3 paused.              | n1, n2 and n3 were paused
-            | partition: { links: [c1-n1] }       | answered c1                        | it could not reach n1, the leader, to which the others sent it
-            , handler-times: { Request: 8ms } | slow: { on: all, times: 100 } | for one piece of work. | was too slow
+            | crash: [n1, n2]                      | went to n1 and n2, which were down | no node led
+            | partition: { from: [n2, n3], to: n1 } | AppendReply messages from n2 and n3 | n1, which it asked, waited for a majority
+            | loss: { share: 100%, from: c1 }       | Messages from c1 got through again. | requests from c1 to n1, n2 and n3 were lost
+            , disk: { write: 1ms } | disk: { on: all, slow: 800ms } | to its disk.      | ; n1 needed 801 ms for one write
+            , settings: { separate-heartbeats: true } | disk: { on: n1, stall: true } | for one write to its disk.         | ; n1 needed 4.96 s for one write
+            | pause: all                          | n1, n2 and n3 paused.              | : requests from c1 went to n1, n2 and n3, which were paused
+            | partition: { links: [c1-n1] }       | answered c1                        | : requests from c1 to n1 were lost in the partition
+            , handler-times: { Request: 8ms } | slow: { on: all, times: 100 } | Messages waited at n2 | ; n1 needed 830 ms
             """)
     void theStoryNamesTheCause(String settings, String fault, String step, String cause)
             throws InvalidScenarioException {

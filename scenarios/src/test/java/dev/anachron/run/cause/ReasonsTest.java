@@ -2,6 +2,7 @@ package dev.anachron.run.cause;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
@@ -13,6 +14,7 @@ import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,17 +49,17 @@ class ReasonsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 8s, for: 5s, disk: { on: all, stall: true } } | : until 8.000 s no node led, because n1 and n2 were down, and then n2 waited for its slow disk.
-            { at: 3s, for: 3s, crash: [n1, n2] }, { at: 6s, for: 3s, pause: all }, { at: 9s, for: 3s, loss: { share: 100%, from: clients } } | , then until 9.000 s no node led, because n1, n2 and n3 were paused, and then it could not reach n1, n2 and n3.
-            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 3s, for: 6s, loss: { share: 100%, from: clients } } | : it reached no node, and no node led, because n1 and n2 were down.
-            { at: 0s, for: 4s, crash: [n1, n2] } | : no node led, because n1 and n2 were down.
-            { at: 3s, for: 5s, loss: { share: 100%, from: c2 } } | So c2 got no answer for 5.01 s: it could not reach n1, n2 and n3.
-            { at: 3s, for: 8s, delay: { by: 700ms, from: all, to: all } } | : no node led, because messages between nodes took too long.
-            { at: 3s, for: 8s, bandwidth: { rate: 1KB/s, queue: 4KB } } | : AppendEntries messages between nodes took too long.
-            { at: 3s, for: 8s, byzantine: { on: [n1, n2], mute: true } } | : no node led, because no other node heard n1 and n2.
+            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 8s, for: 5s, disk: { on: all, stall: true } } | n2 needed 4.85 s for one write to its disk & went to n1 and n2, which were down
+            { at: 3s, for: 3s, crash: [n1, n2] }, { at: 6s, for: 3s, pause: all }, { at: 9s, for: 3s, loss: { share: 100%, from: clients } } | which were down & which were paused & were lost
+            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 3s, for: 6s, loss: { share: 100%, from: clients } } | went to n1 and n2, which were down & requests from c1 to n1, n2 and n3 were lost
+            { at: 0s, for: 4s, crash: [n1, n2] } | no node led & went to n1 and n2, which were down
+            { at: 3s, for: 5s, loss: { share: 100%, from: c2 } } | So c2 got no answer for 5.01 s: requests from c2 to n1, n2 and n3 were lost.
+            { at: 3s, for: 8s, delay: { by: 700ms, from: all, to: all } } | no node led & took 702 ms on average
+            { at: 3s, for: 8s, bandwidth: { rate: 1KB/s, queue: 4KB } } | AppendEntries messages from n2 to n1 and n3 were lost
+            { at: 3s, for: 8s, byzantine: { on: [n1, n2], mute: true } } | no node led & n1 and n2 each refused the RequestVote of n3
             """)
     void theConclusionNamesEachCauseInItsTurn(String faults, String conclusion) throws Exception {
-        assertThat(conclusion(RAFT, "faults=[" + faults + "]")).contains(conclusion);
+        assertThat(conclusion(RAFT, "faults=[" + faults + "]")).contains(conclusion.split(" & "));
     }
 
     /** Its client is served by the other shard all the time. */
@@ -69,14 +71,15 @@ class ReasonsTest {
                         "cluster.shards={ a: [n1, n2, n3], b: [n4, n5, n6] }",
                         "faults=[{ at: 3s, for: 8s, crash: [n4, n5] }]"))
                 .contains(" got no answer from b for 8.1")
-                .contains(": no node led, because n4 and n5 were down.");
+                .contains(
+                        "; n6 waited for the votes of a majority; messages from n6 went to n4 and n5, which were down.");
     }
 
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', textBlock = """
-            { learners: 3 }            | { at: 3s, crash: [n1, n2] } | only n1, n2 and n3 had a vote, and n1 and n2 were down
-            { members: 3 }             | { at: 3s, crash: [n1, n2] } | only n1, n2 and n3 had a vote, and n1 and n2 were down
-            { members: 2 }             | { at: 3s, membership: { add: n3 } }, { at: 5s, crash: [n1, n2] } | only n1, n2 and n3 had a vote, and n1 and n2 were down
+            { learners: 3 }            | { at: 3s, crash: [n1, n2] } | the voters (n1, n2 and n3)
+            { members: 3 }             | { at: 3s, crash: [n1, n2] } | the voters (n1, n2 and n3)
+            { members: 2 }             | { at: 3s, membership: { add: n3 } }, { at: 5s, crash: [n1, n2] } | the voters (n1, n2 and n3)
             """)
     void onlyThoseWithAVoteCount(String settings, String faults, String cause) throws Exception {
         assertThat(conclusion(
@@ -84,31 +87,30 @@ class ReasonsTest {
                         "cluster.nodes=6",
                         "cluster.settings=" + settings,
                         "faults=[" + faults + "]"))
-                .contains(": no node led, because " + cause);
+                .contains(": no node led for ", cause);
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            { at: 3s, crash: [r1, s1, s2] } | too many watchers were down: s1 and s2.
-            { at: 3s, crash: [r1, r2] }     | r1 and r2 were down.
-            { at: 2s, partition: { links: [s1-s2, s1-s3, s2-s3] } }, { at: 3s, crash: r1 } | s1, s2 and s3 reached no majority of the watchers.
-            { at: 2s, partition: { links: [s1-r2, s2-r2, s3-r2] } }, { at: 3s, crash: r1 } | s1, s2 and s3 did not hear r2.
+            { at: 3s, crash: [r1, s1, s2] } | messages from s3 went to r1, s1 and s2, which were down
+            { at: 3s, crash: [r1, r2] }     | waited for a replica to promote in place of r1, but heard none
+            { at: 2s, partition: { links: [s1-s2, s1-s3, s2-s3] } }, { at: 3s, crash: r1 } | Missed messages from s3 to s1 and s2 were lost in the partition
+            { at: 2s, partition: { links: [s1-r2, s2-r2, s3-r2] } }, { at: 3s, crash: r1 } | Ping messages from s1, s2 and s3 to r2 were lost in the partition
             """)
     void watchersThatPromoteNoNodeHaveAReason(String faults, String cause) throws Exception {
         assertThat(conclusion(SENTINELS, "faults=[" + faults + "]"))
-                .contains(": no node led, because " + cause);
+                .contains(": no node led for ", cause);
     }
 
     /** Afterwards the old leader sends its client to a node that this client does not know. */
     @Test
-    void anOutageThatOutlastsItsFaultHasAnotherReasonThen() throws Exception {
+    void anOutageMayOutlastItsFault() throws Exception {
         assertThat(conclusion(
                         RAFT,
                         "cluster.settings={ check-quorum: true }",
                         "clients=[{ name: c1, workload: register, rate: 50/s, sees: n2 }]",
                         "faults=[{ at: 3s, for: 8s, partition: [[n2, c1], [n1, n3]] }]"))
-                .contains(
-                        ": until 11.000 s n2, which it reached, had no majority, and then it did not ask n")
+                .contains("it had stepped down for lack of a majority")
                 .endsWith(", and that was not enough.");
     }
 
@@ -119,7 +121,7 @@ class ReasonsTest {
                         SENTINELS,
                         "cluster={ protocol: primary-backup, nodes: [r1, r2, r3] }",
                         "clients=[{ name: c1, workload: register, rate: 50/s, sees: [r2, r3] }]"))
-                .contains(": it did not ask r1, the primary, to which the others sent it.");
+                .contains(": r2 and r3 answered \"ask r1\".");
     }
 
     /** The successor does not hear that it shall lead, and the leader serves no client until it gives up. */
@@ -131,7 +133,7 @@ class ReasonsTest {
                                 "cluster.settings={ election-timeout: 1s..2s }",
                                 "faults=[{ at: 3s, transfer: n2 }, { at: 3500ms, loss: { share: 100%, type: TimeoutNow } },"
                                         + " { at: 4s, transfer: n1 }, { at: 6s, transfer: n1 }, { at: 8s, transfer: n1 }]"))
-                .contains(": n2, the leader, wanted to hand over to n1, which did not take over.");
+                .contains("(it was handing its leadership over to n1)");
     }
 
     /** Neither can tell that the other one is alive. */
@@ -142,7 +144,7 @@ class ReasonsTest {
                         "cluster={ protocol: primary-backup, nodes: [r1, r2, r3], settings: { failover: alone } }",
                         "faults=[{ at: 3s, for: 8s, partition: { links: [r1-r2] } }]",
                         "expect={ elections: '< 2' }"))
-                .contains(" times a leader was replaced by r1, which had heard nothing from it.");
+                .contains(" times a leader gave up for a later epoch that r1 had begun, and won.");
     }
 
     /** After Pulsar's issue 308: the new leader of ZooKeeper had to send a large snapshot. */
@@ -153,7 +155,7 @@ class ReasonsTest {
                                 RAFT,
                                 "cluster={ protocol: zab, nodes: 3 }",
                                 "faults=[{ at: 3s, delay: { by: 800ms, type: NewLeader } }, { at: 4s, crash: leader }]"))
-                .contains(": no node led, because NewLeader messages took too long.");
+                .contains("NewLeader messages from n2 to n1 were delayed");
     }
 
     /**
@@ -179,8 +181,7 @@ class ReasonsTest {
                 expect: { unavailable-for: "< 2s" }
                 """);
         assertThat(conclusion)
-                .contains(
-                        ": db got more Fetch messages than it could handle, since m1 had started again with an empty memory");
+                .contains("; db got many more Fetch messages than before; db was busy");
     }
 
     private static String conclusion(String yaml, String... sets) throws InvalidScenarioException {
@@ -194,7 +195,10 @@ class ReasonsTest {
                 .get(0);
         return Stream.of(judged.unanswered().get(0))
                 .map(judged::story)
-                .map(story -> story.get(story.size() - 1).text())
+                .map(story -> story.stream()
+                        .map(Evidence::text)
+                        .filter(text -> text.startsWith("So "))
+                        .collect(Collectors.joining("\n")))
                 .findFirst()
                 .orElseThrow();
     }

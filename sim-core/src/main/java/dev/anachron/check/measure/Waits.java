@@ -64,8 +64,20 @@ public final class Waits {
 
     /** Whether there is a story: the run has a trace and a long wait. */
     public static boolean hasStory(String subject, Dossier run) {
-        return !run.trace().events().isEmpty()
-                && !waits(subject, worstPart(subject, run)).isEmpty();
+        return !run.trace().events().isEmpty() && isLong(subject, run);
+    }
+
+    /** Outages and elections always count, and a slow answer from half a second on. */
+    private static boolean isLong(String subject, Dossier run) {
+        Dossier part = worstPart(subject, run);
+        boolean always =
+                subject.equals("elections") || (!subject.startsWith("latency.") && hasOutage(part));
+        return waits(subject, part).stream().anyMatch(wait -> always || wait.nanos() >= LONG_NANOS);
+    }
+
+    private static boolean hasOutage(Dossier part) {
+        return Outages.of(part).byClient().values().stream()
+                .anyMatch(outages -> !outages.isEmpty());
     }
 
     /** The operations that had no answer in the longest outage, the first and the last of them. */
@@ -76,7 +88,7 @@ public final class Waits {
         Wait longest = waits(subject, worstPart(subject, run)).stream()
                 .max(Comparator.comparingLong(Wait::nanos))
                 .orElse(null);
-        if (longest == null) {
+        if (longest == null || !isLong(subject, run)) {
             return List.of();
         }
         List<Operation> waited = run.history().operations().stream()
@@ -146,7 +158,7 @@ public final class Waits {
         if (subject.equals("availability")) {
             return waits; // an answer counts, however late it comes
         }
-        long longestNanos = waits.stream().mapToLong(Wait::nanos).max().orElse(LONG_NANOS - 1);
+        long longestNanos = waits.stream().mapToLong(Wait::nanos).max().orElse(0);
         slowest(subject, part).filter(wait -> wait.nanos() > longestNanos).ifPresent(waits::add);
         return waits;
     }

@@ -63,7 +63,7 @@ final class AnomalyText {
 
     /** The name of the first, second … of these transactions. */
     private IntFunction<String> inOrder(List<Integer> transactions) {
-        transactions.forEach(numbers::applyAsInt);
+        transactions.forEach(this::number);
         return place -> "T" + numbers.applyAsInt(transactions.get(place - 1));
     }
 

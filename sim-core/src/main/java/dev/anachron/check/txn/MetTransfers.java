@@ -105,8 +105,11 @@ final class MetTransfers {
             if (there != null && missing != null) {
                 String writer = name(operation.id());
                 return Optional.of(Verdict.invalid(
-                        reason + " " + name(wrong.operation()) + " read all accounts while "
-                                + writer + " committed: it saw " + writer + "'s write of "
+                        reason + " " + name(wrong.operation()) + " read all accounts"
+                                + (operation.precedes(history.operation(wrong.operation()))
+                                        ? ""
+                                        : " while " + writer + " committed")
+                                + ": it saw " + writer + "'s write of "
                                 + text(there) + " and missed that of " + text(missing) + ".",
                         List.of(evidence(operation), wrong)));
             }

@@ -1,6 +1,7 @@
 package dev.anachron.protocol.generals;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
@@ -30,6 +31,13 @@ import org.jspecify.annotations.Nullable;
  * what they decide and answer the client.
  */
 final class General implements Node {
+    private static final Described DECISION = to -> to.word("a decision on the request");
+    private static final Described AFTER_RETREAT =
+            to -> to.word("a decision on the request, after it had last decided on retreat");
+
+    /** Whether its last decision was to retreat, for stories. */
+    private transient boolean retreated;
+
     private final NodeContext context;
     private final NodeId self;
     private final NodeId commander;
@@ -105,6 +113,8 @@ final class General implements Node {
                 waiting.add(request);
                 command(out);
             }
+        } else {
+            out.waits(request.client(), retreated ? AFTER_RETREAT : DECISION);
         }
     }
 
@@ -213,6 +223,7 @@ final class General implements Node {
 
     private Response.@Nullable Done execute(long number, Plan plan) {
         Request request = plan.request();
+        retreated = request == null;
         if (request == null) {
             return null;
         }

@@ -169,7 +169,7 @@ class ModelsReferenceTest {
                 - **A prefix of several objects.** `consistent-prefix` judges each read by itself, and a read has one
                   object. For several objects that a transaction reads together, use the isolation level `prefix`.
                 - **Other objects.** Reads of counters, of queues, and of sets with removals do not tell which changes
-                  they saw. In a run, versions do, and the session guarantees follow them. The other models ask for
+                  they saw, and an addition that returns the sum is a read, too. In a run, versions tell, and the session guarantees follow them. The other models ask for
                   more: the store's order must also give every answer, and it does not if an addition was lost or made
                   twice. Then, and in a history without versions, the checker searches for an order, for the models
                   that need nothing else. In another session's view, a `dequeue` takes the item that is first

@@ -318,7 +318,7 @@ class MeasuresTest {
         surplus-additions | 1   | c1 add x=5 [0,9]; c1 add x=-2 [10,19]; c2 read x → 4 [20,29]
         lost-additions    | 2   | c1 add x=1 → 1 [0,9]; c2 add x=2 → 2 [0,9]; c2 read x → 1 [10,19]
         lost-additions    | 0   | c1 add x=1 [0,9] info; c2 read x → nil [10,19]
-        lost-additions    | 1   | c1 add x=1 → 1 [0,9]; c2 delete x [10,19]; c1 add x=2 → 2 [20,29]; c2 read x → 2 [30,39]
+        lost-additions    | 0   | c1 add x=1 → 1 [0,9]; c2 delete x [10,19]; c1 add x=2 → 2 [20,29]; c2 read x → 2 [30,39]
         surplus-additions | 1   | c1 add x=1 → 1 [0,9]; c2 read x → 2 [10,19]
         surplus-additions | 0   | c1 add x=1 → 1 [0,9]; c1 add x=1 [10,90] info; c2 read x → 2 [20,29]
         belated-writes    | 0   | c1 write x=1 [0,9] info; c2 read x → nil [9,12]; c2 read x → 1 [13,19]

@@ -245,9 +245,9 @@ class AnomalyTextTest {
                         T2, p102: read x → 1, read y → 1, write y=2
                         """),
                 Arguments.of("a(x,1)\nr(x,[1]) r(x,[])", "read-atomic", """
-                        internal anomaly: T1 read x → [1] and later x → [], without a write of its own in \
+                        internal anomaly: T2 read x → [1] and later x → [], without a write of its own in \
                         between.
-                        T1, p101: read x → [1], read x → []
+                        T2, p101: read x → [1], read x → []
                         """),
                 Arguments.of("w(x,1)\nw(x,2) r(x,1)", "read-atomic", """
                         internal anomaly: T1 read x → 1 after its own write x=2.
