@@ -23,7 +23,7 @@ public final class RecordedHistory {
 
     /** Fails if the history breaks one of these consistency models, for example {@code linearizable}. */
     public void assertHolds(String... models) {
-        Court.needOne(models);
+        TrialRunner.needOne(models);
         List<String> known = HistoryJudgement.levels();
         for (String model : models) {
             if (!known.contains(model)) {

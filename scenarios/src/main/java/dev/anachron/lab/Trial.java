@@ -82,7 +82,7 @@ public final class Trial {
      * fails if no run tested a promise.
      */
     public void assertHolds(String... promises) {
-        Court court = new Court(promises);
+        TrialRunner court = new TrialRunner(promises);
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
             court.judge(load(seed));
         }
@@ -91,7 +91,7 @@ public final class Trial {
 
     /** Fails if no seed breaks the promise: for a test that finds a known mistake. */
     public void assertBreaks(String promise) {
-        Court court = new Court(promise);
+        TrialRunner court = new TrialRunner(promise);
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
             if (court.isBroken(load(seed))) {
                 return;

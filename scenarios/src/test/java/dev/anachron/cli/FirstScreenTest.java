@@ -31,9 +31,9 @@ class FirstScreenTest {
             roblox-2021      | no answer for 24.9 s          | c1 gets no answer for 24.9 s
             long-fork        | 1 transaction not isolated    | anna writes bern-x=1; carl sees bern-x=1 rome-y=0; ben writes rome-y=1; dora sees bern-x=0 rome-y=1 not isolated!
             duelling-proposers | no answer                   | c1 asks to write 1; c3 asks to write 3; n1 and n3 both become proposer; c1 is not told that it is done
-            concurrent-writers | 1 answer with several values | alice writes 1 at n1; dave writes 2 at n1; bob writes 3 at n2; reader asks n3: 2 + 3 several values!
+            concurrent-writers | 1 answer with several values | dave writes 2 at n1; bob writes 3 at n2; reader asks n3: 2 + 3 several values!
             merged-likes     | 101 lost additions            | both are told 1: bob’s addition is gone!; ada adds 1 at n1
-            retried-command  | 1 answer that fits no order   | n1 is elected leader; c1 asks to add 1; c2 asks n1: 31 fits no order!; c1 adds 1 at n1
+            retried-command  | 1 answer that fits no order   | c1 asks to add 1; c2 asks n1: 31 fits no order!; c1 adds 1 at n1
             blocked-coordinator | waits 3.6 s                | anna begins a transaction; ben begins a transaction; ben sees rome-ben=100 rome-carl=100, writes rome-ben=90 rome-carl=110 after a long wait!
             lww-clock-skew   | 119 lost writes               | c2 writes 102 at n1; 102 stays: c2’s write is gone!
             like-counter     | 17 lost additions             | both are told 20: c2’s addition is gone!

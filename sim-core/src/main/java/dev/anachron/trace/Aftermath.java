@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -35,7 +36,7 @@ public record Aftermath(
 
     /** Without a final state. */
     public Aftermath(List<Insight> onDisks, SortedSet<NodeId> liars) {
-        this(onDisks, liars, null, Collections.emptySortedMap());
+        this(onDisks, liars, null, new TreeMap<>());
     }
 
     /** The part that concerns these nodes. */

@@ -2,9 +2,7 @@ package dev.anachron.run.cause;
 
 import dev.anachron.run.cause.Counterfactual.Answer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +48,7 @@ final class MinimalFaultSets {
             enough.add(smallest(left));
             left = unexplained();
         }
-        enough.sort(Comparator.comparing(set -> set.stream().toArray(), Arrays::compare));
+        enough.sort(MinimalFaultSets::compare);
         this.complete = left == null && !answers.containsValue(Answer.UNDECIDED);
     }
 
@@ -156,6 +154,13 @@ final class MinimalFaultSets {
         BitSet rest = all();
         rest.andNot(taken);
         return rest;
+    }
+
+    /** By the first fault that only one of them has. No set includes another. */
+    private static int compare(BitSet one, BitSet other) {
+        BitSet different = (BitSet) one.clone();
+        different.xor(other);
+        return different.isEmpty() ? 0 : one.get(different.nextSetBit(0)) ? -1 : 1;
     }
 
     private static BitSet without(BitSet set, int fault) {

@@ -19,6 +19,7 @@ import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.cause.Shrink;
+import dev.anachron.run.cause.StoryCauses;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.store.TraceStores;
 import java.io.IOException;
@@ -175,7 +176,7 @@ public final class Grading {
                         (runs, found) -> {})
                 .yaml();
         Loaded again = ScenarioLoader.load(new Source("the smallest", smallest), Overrides.NONE);
-        return story(Judgement.check(runs(again, stores)).get(0), promise);
+        return story(StoryCauses.of(Judgement.check(runs(again, stores)).get(0)), promise);
     }
 
     private static List<String> story(Judged judged, String promise) {

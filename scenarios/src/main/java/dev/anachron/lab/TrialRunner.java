@@ -30,15 +30,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Checks promises in runs, and describes violations in messages for failed tests. */
-final class Court {
+final class TrialRunner {
     private final List<String> promises;
     /** The reason why each promise has not been tested so far. */
     private final Map<String, String> untested = new LinkedHashMap<>();
 
-    Court(String... promises) {
+    TrialRunner(String... promises) {
         needOne(promises);
         this.promises = List.of(promises);
-        this.promises.forEach(Court::need);
+        this.promises.forEach(TrialRunner::need);
         this.promises.forEach(promise -> untested.put(promise, "there was no run"));
     }
 
