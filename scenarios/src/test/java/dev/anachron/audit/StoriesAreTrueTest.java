@@ -73,20 +73,20 @@ class StoriesAreTrueTest {
 
     @Test
     void ofGeneratedRuns() {
-        for (long number = Long.getLong("anachron.first", 1);
-                runs < RUNS && wrong.size() < EXAMPLES;
-                number++) {
+        int refused = 0;
+        for (long number = 1; runs < RUNS && wrong.size() < EXAMPLES; number++) {
             Document scenario = ScenarioGenerator.numbered(number)
                     .with("expect", Map.of("unavailable-for", "< 300ms"));
             try {
                 audit("generated " + number, scenario.load().scenario(), true);
-            } catch (InvalidScenarioException refused) {
-                continue;
+            } catch (InvalidScenarioException e) {
+                refused++;
             }
         }
-        System.out.println(runs + " runs " + protocols + "; claims " + kinds + "; "
-                + (compared - otherFaults.size()) + " of " + compared
-                + " name the faults of blame");
+        System.out.println(
+                refused + " refused, " + runs + " runs " + protocols + "; claims " + kinds + "; "
+                        + (compared - otherFaults.size()) + " of " + compared
+                        + " name the faults of blame");
 
         assertThat(wrong).isEmpty();
         assertThat(kinds).hasSizeGreaterThan(KINDS);
