@@ -20,6 +20,7 @@ import dev.anachron.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +73,8 @@ class RewordingTest {
         Map<String, String> others = shapes(scenario, after);
         assertThat(others.keySet()).isEqualTo(shapes.keySet());
         assertThat(shapes.keySet().stream()
-                        .filter(picture -> !shapes.get(picture).equals(others.get(picture))))
+                        .filter(picture ->
+                                !Objects.equals(shapes.get(picture), others.get(picture))))
                 .as("pictures with other shapes")
                 .isEmpty();
     }
