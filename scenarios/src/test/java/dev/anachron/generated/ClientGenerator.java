@@ -22,7 +22,7 @@ record ClientGenerator(Draws draws, Parties parties) {
      */
     List<Object> clients(List<WorkloadKind> workloads) {
         Object levels = levels();
-        boolean ownLevels = draws.percent(60);
+        boolean ownLevels = parties.aim() != null || draws.percent(60);
         WorkloadKind usual = workloads.isEmpty() ? null : workloads.get(0);
         Object workload = usual == null ? "" : workload(usual);
         List<Object> clients = new ArrayList<>();
@@ -91,6 +91,10 @@ record ClientGenerator(Draws draws, Parties parties) {
     }
 
     private Object levels() {
+        Aim aim = parties.aim();
+        if (aim != null) {
+            return map("reads", aim.levels().reads().text(), "writes", aim.levels().writes().text());
+        }
         List<String> writes = parties.levels("writes");
         String read = level("reads");
         if (writes.contains(read) && draws.percent(50)) {

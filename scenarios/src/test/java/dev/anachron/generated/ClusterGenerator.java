@@ -72,6 +72,10 @@ record ClusterGenerator(Draws draws) {
         }
         ((Map<?, ?>) sized.getOrDefault("settings", Map.of()))
                 .forEach((option, choice) -> settings.put(option.toString(), choice));
+        Aim aim = parties.aim();
+        if (aim != null) {
+            aim.adjust(settings);
+        }
         cluster.put("settings", settings);
         draws.perhaps(cluster, "clocks", () -> clocks(parties));
         draws.perhaps(

@@ -1,5 +1,6 @@
 package dev.anachron.generated;
 
+import org.jspecify.annotations.Nullable;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.base.SimTime;
@@ -17,8 +18,13 @@ import java.util.stream.Stream;
  *
  * @param system empty for a protocol
  * @param millis how long clients and faults are active
+ * @param aim null unless the scenario is to meet the preconditions of a promise
  */
-record Parties(Cluster cluster, String system, List<String> clients, int millis) {
+record Parties(Cluster cluster, String system, List<String> clients, int millis, @Nullable Aim aim) {
+    Parties with(Cluster exact) {
+        return new Parties(exact, system, clients, millis, aim);
+    }
+
     List<String> nodes() {
         return cluster.nodes().stream().map(NodeId::name).toList();
     }

@@ -1,5 +1,6 @@
 package dev.anachron.generated;
 
+import dev.anachron.scenario.Setup.Cluster;
 import static dev.anachron.generated.Draws.map;
 
 import dev.anachron.generated.Document.Entry;
@@ -26,6 +27,9 @@ import net.jqwik.api.ShrinkingDistance;
  */
 public final class ScenarioGenerator {
     private static final int REPAIRS = 4;
+
+    /** The share of scenarios that aim at a promise, in percent. */
+    private static final int AIMED = 20;
 
     /** Clusters without details are few, so each is loaded once. */
     private static final Map<Object, Optional<Setup>> BARE = new ConcurrentHashMap<>();
@@ -83,7 +87,9 @@ public final class ScenarioGenerator {
             Optional<Setup> setup =
                     BARE.computeIfAbsent(sized, unused -> Optional.ofNullable(bare.setup()));
             if (setup.isPresent()) {
-                Parties parties = new Parties(setup.get().cluster(), system, clients, millis);
+                Cluster cluster = setup.get().cluster();
+                Aim aim = system.isEmpty() && Aim.isPossible(cluster) && draws.percent(AIMED) ? new Aim(draws, cluster) : null;
+                Parties parties = new Parties(cluster, system, clients, millis, aim);
                 Document drawn = head.with("cluster", clusters.detailed(sized, parties));
                 boolean needsRegions = drawn.yaml().contains("region");
                 Document detailed = repaired(
@@ -92,7 +98,7 @@ public final class ScenarioGenerator {
                 return exact == null
                         ? detailed
                         : completed(
-                                detailed, new Parties(exact.cluster(), system, clients, millis));
+                                detailed, parties.with(exact.cluster()));
             }
             if (attempt == 10) {
                 return bare;

@@ -26,14 +26,12 @@ public record LwwMap(SortedMap<String, Entry> entries) implements Described {
     }
 
     public LwwMap {
-        entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
+        entries = Maps.copyOf(entries);
     }
 
     /** Writes a value. Each operation may be applied several times, in any order. */
     public LwwMap with(String key, Value value, Version time) {
-        SortedMap<String, Entry> more = new TreeMap<>(entries);
-        more.merge(key, new Entry(value, time), Entry::later);
-        return new LwwMap(more);
+        return new LwwMap(Maps.with(entries, key, new Entry(value, time), Entry::later));
     }
 
     public LwwMap merge(LwwMap other) {

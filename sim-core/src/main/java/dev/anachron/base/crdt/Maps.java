@@ -1,17 +1,30 @@
 package dev.anachron.base.crdt;
 
+import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
-/** Merges maps key by key. */
+/** Changes and merges immutable maps key by key. A result shares the memory of the entries that stay. */
 public final class Maps {
     private Maps() {}
 
+    public static <K extends Comparable<K>, V> SortedMap<K, V> copyOf(SortedMap<K, V> map) {
+        return PersistentMap.of(map);
+    }
+
+    /** With one more entry, whose value is merged with the old one if the key has one. */
+    public static <K extends Comparable<K>, V> SortedMap<K, V> with(
+            SortedMap<K, V> map, K key, V value, BinaryOperator<V> merge) {
+        V old = map.get(key);
+        return PersistentMap.of(map).with(key, old == null ? value : merge.apply(old, value));
+    }
+
     public static <K extends Comparable<K>, V> SortedMap<K, V> union(
             SortedMap<K, V> one, SortedMap<K, V> other, BinaryOperator<V> merge) {
-        SortedMap<K, V> both = new TreeMap<>(one);
-        other.forEach((key, value) -> both.merge(key, value, merge));
+        SortedMap<K, V> both = copyOf(one);
+        for (Map.Entry<K, V> entry : other.entrySet()) {
+            both = with(both, entry.getKey(), entry.getValue(), merge);
+        }
         return both;
     }
 }

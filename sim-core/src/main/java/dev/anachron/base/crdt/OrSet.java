@@ -56,7 +56,8 @@ public record OrSet(SortedMap<Version, Value> added, VersionVector seen) impleme
      */
     @Override
     public OrSet merge(OrSet other) {
-        SortedMap<Version, Value> both = Maps.union(added, other.added, (mine, its) -> mine);
+        SortedMap<Version, Value> both = new TreeMap<>(other.added);
+        both.putAll(added);
         both.keySet().removeIf(tag -> isRemovedIn(this, tag) || isRemovedIn(other, tag));
         return new OrSet(both, seen.merge(other.seen));
     }

@@ -32,10 +32,10 @@ public record ReplicatedObjects(
             new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), LwwMap.EMPTY, new TreeMap<>());
 
     public ReplicatedObjects {
-        counters = Collections.unmodifiableSortedMap(new TreeMap<>(counters));
-        growingSets = Collections.unmodifiableSortedMap(new TreeMap<>(growingSets));
-        sets = Collections.unmodifiableSortedMap(new TreeMap<>(sets));
-        sequences = Collections.unmodifiableSortedMap(new TreeMap<>(sequences));
+        counters = Maps.copyOf(counters);
+        growingSets = Maps.copyOf(growingSets);
+        sets = Maps.copyOf(sets);
+        sequences = Maps.copyOf(sequences);
     }
 
     public Value value(String key) {
@@ -128,9 +128,7 @@ public record ReplicatedObjects(
 
     private static <T> SortedMap<String, T> changed(
             SortedMap<String, T> objects, String key, T fresh, UnaryOperator<T> change) {
-        SortedMap<String, T> more = new TreeMap<>(objects);
-        more.put(key, change.apply(objects.getOrDefault(key, fresh)));
-        return more;
+        return PersistentMap.of(objects).with(key, change.apply(objects.getOrDefault(key, fresh)));
     }
 
     /** Merges each object with the same one of the other replica. */

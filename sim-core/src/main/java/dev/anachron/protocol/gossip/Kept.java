@@ -21,7 +21,7 @@ record Kept(ReplicatedObjects objects, SortedMap<String, Version> newest, long g
     static final Kept NOTHING = new Kept(ReplicatedObjects.NONE, new TreeMap<>(), 0);
 
     Kept {
-        newest = Collections.unmodifiableSortedMap(new TreeMap<>(newest));
+        newest = Maps.copyOf(newest);
     }
 
     Version newest(String key) {

@@ -1,5 +1,6 @@
 package dev.anachron.protocol.gossip;
 
+import dev.anachron.base.crdt.Maps;
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -153,8 +154,7 @@ final class Replica implements Node {
     }
 
     private void take(Own own) {
-        SortedMap<String, Version> newest = new TreeMap<>(kept.newest());
-        newest.merge(own.update().key(), own.version(), Version::max);
+        SortedMap<String, Version> newest = Maps.with(kept.newest(), own.update().key(), own.version(), Version::max);
         last = own.version().position() + own.update().ids() - 1;
         kept = new Kept(
                 kept.objects().after(own.update()), newest, Math.max(kept.greatest(), last));
