@@ -34,6 +34,7 @@ final class Attempts {
     private final Map<Versioned, Write> byVersion = new LinkedHashMap<>();
     private final Map<Written, Write> unwritten = new LinkedHashMap<>();
     private final Map<String, Value> initial = new LinkedHashMap<>();
+    private final SortedSet<String> guessed = new TreeSet<>();
     private final boolean ordered;
 
     private record Written(String key, boolean appends, Value value) {}
@@ -72,6 +73,11 @@ final class Attempts {
     /** Whether the store's versions put the writes of each object into one order. */
     boolean ordered() {
         return ordered;
+    }
+
+    /** The objects of which a client read a value that several transactions without an answer may have written. */
+    SortedSet<String> guessed() {
+        return guessed;
     }
 
     private void register(Attempt attempt, Write write) {
@@ -243,6 +249,14 @@ final class Attempts {
                             .thenComparingInt(one -> written.appends ? -one.write.index : 0))
                     .orElseThrow()
                     .write;
+            long equallyLikely = candidates.stream()
+                    .filter(one -> one.write.version == 0 && one.attempt.outcome() == Outcome.INFO)
+                    .map(Candidate::attempt)
+                    .distinct()
+                    .count();
+            if (write.version == 0 && equallyLikely > 1) {
+                guessed.add(written.key);
+            }
         }
         return seen(write, written, version);
     }

@@ -81,7 +81,7 @@ public final class IsolationJudge {
             levels.forEach(name -> wanted.addAll(easier(name)));
             map = Isolation.MAP.of(wanted);
         }
-        Map<String, Verdict> all = new IsolationJudge(on, budget, numbers).judge(map);
+        Map<String, Verdict> all = withoutGuesses(on, map, budget, numbers);
         Map<String, Verdict> asked = new LinkedHashMap<>();
         map.levels().stream()
                 .map(Level::name)
@@ -89,6 +89,27 @@ public final class IsolationJudge {
                 .forEach(name ->
                         asked.put(name, timed(name, on, Objects.requireNonNull(all.get(name)))));
         return asked;
+    }
+
+    /** A guessed writer can show that a level holds. It cannot show a violation, since another guess might have none. */
+    private static Map<String, Verdict> withoutGuesses(
+            Transactions on, LevelMap map, long budget, IntUnaryOperator numbers) {
+        Map<String, Verdict> all = new IsolationJudge(on, budget, numbers).judge(map);
+        if (on.guessed().isEmpty()
+                || all.values().stream().noneMatch(verdict -> verdict.status() == Status.INVALID)) {
+            return all;
+        }
+        Verdict doubt = Verdict.unknown("Several transactions without an answer wrote the same value to "
+                + on.keys().text(on.guessed().nextSetBit(0))
+                + ": a read of that does not say which of them it saw.");
+        new IsolationJudge(on.without(on.guessed()), budget, numbers)
+                .judge(map)
+                .forEach((level, sure) -> all.computeIfPresent(
+                        level,
+                        (unused, guess) -> guess.status() != Status.INVALID
+                                ? guess
+                                : sure.status() == Status.INVALID ? sure : doubt));
+        return all;
     }
 
     /**

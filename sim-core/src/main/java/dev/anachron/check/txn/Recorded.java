@@ -162,6 +162,7 @@ public final class Recorded {
             }
         }
         builder.ofRun(attempts.ordered());
+        attempts.guessed().forEach(key -> builder.guessed.set(builder.keys().of(key)));
         return builder.build();
     }
 

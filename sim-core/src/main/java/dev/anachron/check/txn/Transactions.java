@@ -71,6 +71,7 @@ public final class Transactions {
     private final boolean growing;
     private final boolean ofRun;
     private final boolean hinted;
+    private final BitSet guessed;
     private final boolean timed;
     private final List<String> clients;
     private final Names keys;
@@ -97,6 +98,7 @@ public final class Transactions {
         this.growing = made.growing;
         this.ofRun = made.ofRun;
         this.hinted = made.hinted;
+        this.guessed = made.guessed;
         this.timed = made.timed;
         this.clients = List.copyOf(made.clients);
         this.keys = made.keys;
@@ -142,6 +144,7 @@ public final class Transactions {
         this.growing = all.growing;
         this.ofRun = all.ofRun;
         this.hinted = all.hinted;
+        this.guessed = all.guessed;
         this.timed = all.timed;
         this.clients = all.clients;
         this.keys = all.keys;
@@ -347,5 +350,10 @@ public final class Transactions {
             text.append(i == from ? "" : " ").append(values.text(elements[value[operation] + i]));
         }
         return text.append(']').toString();
+    }
+
+    /** The keys of which a read was given one of several writers that fit equally well. */
+    BitSet guessed() {
+        return guessed;
     }
 }

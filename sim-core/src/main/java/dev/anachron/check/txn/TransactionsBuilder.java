@@ -44,6 +44,7 @@ public final class TransactionsBuilder {
     boolean growing;
     boolean ofRun;
     boolean hinted;
+    final BitSet guessed = new BitSet();
     boolean timed = true;
     private int moments;
 

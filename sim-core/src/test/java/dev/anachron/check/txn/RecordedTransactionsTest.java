@@ -353,6 +353,16 @@ class RecordedTransactionsTest {
         assertThat(status("strict-serializable")).isEqualTo(Status.VALID);
     }
 
+    /** Ann's item came first, but the list does not say so. */
+    @Test
+    void aGuessAmongEqualItemsWithoutAnswersShowsNoViolation() {
+        open("ann", 1, List.of(new Statement.Append("x", 1)));
+        did("bob", 2, 9, SALE, append("x", 1, 2, "bob#1"), list("x", 2, "bob#1", 1, 1));
+        open("dan", 3, List.of(new Statement.Append("x", 1), new Statement.Append("x", 1)));
+
+        assertThat(status("read-uncommitted")).isNotEqualTo(Status.INVALID);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void writesThatNoClientReadProveNothing(int version) {
