@@ -230,8 +230,11 @@ public final class ScenarioLoader {
                         content.published(),
                         resolved.drawn(),
                         content.captions()));
-                variants.yamls.put(plan.name(), ResolvedYaml.write(tree));
-                variants.drawnYamls.put(plan.name(), ResolvedYaml.write(resolved.tree()));
+                String yaml = ResolvedYaml.write(tree);
+                variants.yamls.put(plan.name(), yaml);
+                variants.drawnYamls.put(
+                        plan.name(),
+                        resolved.tree().equals(tree) ? yaml : ResolvedYaml.write(resolved.tree()));
             }
         }
         found.throwIfAny();

@@ -51,10 +51,12 @@ public sealed interface Tree {
 
         @Nullable
         public Entry find(String key) {
-            return entries.stream()
-                    .filter(entry -> entry.key().equals(key))
-                    .findFirst()
-                    .orElse(null);
+            for (Entry entry : entries) {
+                if (entry.key().equals(key)) {
+                    return entry;
+                }
+            }
+            return null;
         }
 
         /** The value of a key; null if the key is missing or empty. */
