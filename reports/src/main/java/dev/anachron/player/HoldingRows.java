@@ -1,5 +1,8 @@
 package dev.anachron.player;
 
+import java.util.function.Predicate;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
@@ -36,24 +39,17 @@ final class HoldingRows {
 
     private final RecordingWindows shots;
     private final WordTable words;
-    private final Function<NodeId, WriteOrder> orders;
     private final SortedMap<String, SortedMap<NodeId, Held>> held = new TreeMap<>();
     private final SortedMap<String, SortedMap<NodeId, Held>> hinted = new TreeMap<>();
-    private final Map<NodeId, Store> stores = new LinkedHashMap<>();
-    /** The nodes whose state is the result of a log. A crash deletes this state. */
-    private final SortedSet<NodeId> withLog = new TreeSet<>();
-    /** All values that each object ever had, for nodes that receive a snapshot. */
-    private final SortedMap<String, NavigableMap<Version, Value>> values = new TreeMap<>();
 
-    /**
-     * Prepares the rows.
-     *
-     * @param orders the order of writes by node, since each shard has its own
-     */
-    HoldingRows(RecordingWindows shots, WordTable words, Function<NodeId, WriteOrder> orders) {
+    HoldingRows(RecordingWindows shots, WordTable words) {
         this.shots = shots;
         this.words = words;
-        this.orders = orders;
+    }
+
+    /** Follows the timeline of a shard with this order of writes. */
+    ClusterTimeline.Observer observer(WriteOrder order) {
+        return new ShardObserver(order);
     }
 
     /** The versions of one object at one node, with their values. */
@@ -62,26 +58,12 @@ final class HoldingRows {
         final Track track = new Track(shots, words, 2);
 
         void only(long atNanos, Version version, Value value) {
-            versions.clear();
-            put(atNanos, version, value);
-        }
-
-        void put(long atNanos, Version version, Value value) {
             versions.put(version, value);
-            step(atNanos);
+            keep(atNanos, version::equals);
         }
 
-        void remove(long atNanos, Version version) {
-            versions.remove(version);
-            step(atNanos);
-        }
-
-        void clear(long atNanos) {
-            versions.clear();
-            step(atNanos);
-        }
-
-        private void step(long atNanos) {
+        void keep(long atNanos, Predicate<Version> present) {
+            versions.keySet().removeIf(present.negate());
             if (versions.isEmpty()) {
                 track.nothing(atNanos);
                 return;
@@ -93,55 +75,85 @@ final class HoldingRows {
         }
     }
 
-    void take(TraceEvent event) {
-        if (event instanceof Noted noted) {
-            take(noted.atNanos(), noted.node(), noted.fact());
-        } else if (event instanceof ProcessChanged changed) {
-            boolean forgets = changed.change() == Change.CRASHED
-                    ? withLog.contains(changed.node())
-                    : changed.change() == Change.RESTARTED
-                            && orders.apply(changed.node()).leaderless();
-            if (forgets) {
-                forget(changed.atNanos(), changed.node());
-            }
-            changed.notes().forEach(this::take);
-        }
-    }
+    private final class ShardObserver implements ClusterTimeline.Observer {
+        private final WriteOrder order;
+        private final Map<NodeId, Store> stores = new LinkedHashMap<>();
 
-    private void take(long atNanos, NodeId node, Fact fact) {
-        if (fact instanceof Fact.Stored stored) {
-            WriteOrder.Write write = orders.apply(node).find(stored.version());
-            if (write != null) {
-                stored(atNanos, node, stored, write.what());
-            }
-        } else if (fact instanceof Fact.Apply apply) {
-            Command command = apply.command();
-            if (apply.effective() && command != null && !command.readsOnly() && !command.locks()) {
-                applied(atNanos, node, apply.entry(), command);
-            }
-        } else if (fact instanceof Fact.Append
-                || fact instanceof Fact.Accepted
-                || fact instanceof Fact.Recover) {
-            withLog.add(node);
-        } else if (fact instanceof Fact.Snapshot snapshot && snapshot.installed()) {
-            restored(atNanos, node, snapshot.last());
-        }
-    }
+        /** All values that each object ever had, for nodes that receive a snapshot. */
+        private final SortedMap<String, NavigableMap<Version, Value>> values = new TreeMap<>();
 
-    private void stored(long atNanos, NodeId node, Fact.Stored stored, Fact.Written what) {
-        // After a power cut a version may be used again, so what the node says comes first.
-        Content written = new Content(what.command().key(), what.value());
-        Content content = stored.content() == null ? written : stored.content();
-        boolean deleted = what.command() instanceof Command.Delete && content.equals(written);
-        Value value = deleted ? Value.nothing("deleted") : content.value();
-        String key = content.key();
-        Version version = stored.version();
-        switch (stored.holding()) {
-            case TAKEN -> at(held, key, node).only(atNanos, version, value);
-            case BESIDE -> at(held, key, node).put(atNanos, version, value);
-            case DROPPED -> at(held, key, node).remove(atNanos, version);
-            case HINTED -> at(hinted, key, node).put(atNanos, version, value);
-            case DISCARDED -> at(hinted, key, node).remove(atNanos, version);
+        ShardObserver(WriteOrder order) {
+            this.order = order;
+        }
+
+        @Override
+        public void noted(Noted noted, ReplicaState state, boolean starting) {
+            Fact fact = noted.fact();
+            if (fact instanceof Fact.Stored stored) {
+                WriteOrder.Write write = order.find(stored.version());
+                if (write != null) {
+                    stored(noted.atNanos(), state, stored, write.what());
+                }
+            } else if (fact instanceof Fact.Apply apply) {
+                Command command = apply.command();
+                if (apply.effective() && command != null && !command.readsOnly() && !command.locks()) {
+                    applied(noted.atNanos(), noted.node(), apply.entry(), command);
+                }
+            } else if (fact instanceof Fact.Snapshot snapshot && snapshot.installed()) {
+                restored(noted.atNanos(), noted.node(), snapshot.last());
+            }
+        }
+
+        /** The result of a log is in memory only. */
+        @Override
+        public void crashed(ProcessChanged crash, ReplicaState state) {
+            if (!state.lastEntry().equals(Version.NONE)) {
+                stores.remove(crash.node());
+                keep(held, crash.atNanos(), crash.node(), key -> version -> false);
+            }
+        }
+
+        @Override
+        public void recovered(ProcessChanged restart, ReplicaState state) {
+            if (order.leaderless()) {
+                keep(held, restart.atNanos(), restart.node(), key -> state.versions(key)::contains);
+                keep(hinted, restart.atNanos(), restart.node(), key -> state::keepsHint);
+            }
+        }
+
+        private void stored(long atNanos, ReplicaState state, Fact.Stored stored, Fact.Written what) {
+            // After a power cut a version may be used again, so what the node says comes first.
+            Content written = new Content(what.command().key(), what.value());
+            Content content = stored.content() == null ? written : stored.content();
+            boolean deleted = what.command() instanceof Command.Delete && content.equals(written);
+            boolean hint = stored.holding() == Fact.Stored.Holding.HINTED
+                    || stored.holding() == Fact.Stored.Holding.DISCARDED;
+            Held own = at(hint ? hinted : held, content.key(), state.node());
+            own.versions.put(stored.version(), deleted ? Value.nothing("deleted") : content.value());
+            own.keep(atNanos, hint ? state::keepsHint : state.versions(content.key())::contains);
+        }
+
+        private void applied(long atNanos, NodeId node, Version version, Command command) {
+            Store store = stores.computeIfAbsent(node, unused -> new Store());
+            Store.Cell cell = store.apply(command, version).cell();
+            values.computeIfAbsent(command.key(), unused -> new TreeMap<>())
+                    .putIfAbsent(version, cell.value());
+            at(held, command.key(), node).only(atNanos, cell.version(), cell.value());
+        }
+
+        /** A node has restored its state from a snapshot up to this entry. */
+        private void restored(long atNanos, NodeId node, Version last) {
+            Store fresh = new Store();
+            values.forEach((key, history) -> {
+                Map.Entry<Version, Value> newest = history.headMap(last, true).lastEntry();
+                if (newest != null) {
+                    fresh.apply(new Command.Write(key, newest.getValue()), newest.getKey());
+                    at(held, key, node).only(atNanos, newest.getKey(), newest.getValue());
+                } else {
+                    at(held, key, node).keep(atNanos, version -> false);
+                }
+            });
+            stores.put(node, fresh);
         }
     }
 
@@ -150,44 +162,17 @@ final class HoldingRows {
                 .computeIfAbsent(node, unused -> new Held());
     }
 
-    private void applied(long atNanos, NodeId node, Version version, Command command) {
-        Store store = stores.computeIfAbsent(node, unused -> new Store());
-        Store.Cell cell = store.apply(command, version).cell();
-        values.computeIfAbsent(command.key(), unused -> new TreeMap<>())
-                .putIfAbsent(version, cell.value());
-        at(held, command.key(), node).only(atNanos, cell.version(), cell.value());
-    }
-
-    /** A node has restored its state from a snapshot up to this entry. */
-    private void restored(long atNanos, NodeId node, Version last) {
-        Store fresh = new Store();
-        values.forEach((key, history) -> {
-            Map.Entry<Version, Value> newest = history.headMap(last, true).lastEntry();
-            if (newest != null) {
-                fresh.apply(new Command.Write(key, newest.getValue()), newest.getKey());
-                Value value = newest.getValue();
-                at(held, key, node).only(atNanos, newest.getKey(), value);
-            } else {
-                at(held, key, node).clear(atNanos);
+    private static void keep(
+            SortedMap<String, SortedMap<NodeId, Held>> among,
+            long atNanos,
+            NodeId node,
+            Function<String, Predicate<Version>> present) {
+        among.forEach((key, byNode) -> {
+            Held own = byNode.get(node);
+            if (own != null) {
+                own.keep(atNanos, present.apply(key));
             }
         });
-        stores.put(node, fresh);
-    }
-
-    private void forget(long atNanos, NodeId node) {
-        stores.remove(node);
-        for (SortedMap<NodeId, Held> byNode : held.values()) {
-            Held own = byNode.get(node);
-            if (own != null) {
-                own.clear(atNanos);
-            }
-        }
-        for (SortedMap<NodeId, Held> byNode : hinted.values()) {
-            Held own = byNode.get(node);
-            if (own != null) {
-                own.clear(atNanos);
-            }
-        }
     }
 
     List<Holding> rows(ToIntFunction<NodeId> place) {

@@ -1,5 +1,7 @@
 package dev.anachron.player;
 
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
@@ -22,7 +24,7 @@ import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
 /** Records the logs of nodes, from the facts that they noted. */
-final class LogRows {
+final class LogRows implements ClusterTimeline.Observer {
     /** When a window begins, only this many of the last entries are shown. */
     private static final int TAIL = 400;
 
@@ -52,8 +54,7 @@ final class LogRows {
         /** The positions chosen after the first gap. */
         private final SortedSet<Long> chosen = new TreeSet<>();
 
-        /** Whether the node has restarted, and not yet noted what its disk kept. */
-        private boolean started;
+        
 
         void take(long atNanos, Fact fact) {
             if (fact instanceof Fact.Append append) {
@@ -68,14 +69,17 @@ final class LogRows {
                 commit(atNanos, commits.index());
             } else if (fact instanceof Fact.Apply apply) {
                 applied.step(atNanos, apply.entry().position());
-            } else if (fact instanceof Fact.Recover recover) {
-                started = false;
-                remove(atNanos, entries.tailMap(recover.lastIndex() + 1));
             } else if (fact instanceof Fact.Snapshot taken) {
                 take(atNanos, taken);
-            } else if (fact instanceof Fact.Role && started) {
-                started = false; // its disk had nothing
-                remove(atNanos, entries);
+            }
+        }
+
+        /** Removes the entries that the disk has lost. */
+        void recover(long atNanos, ReplicaState state) {
+            for (long position : List.copyOf(entries.keySet())) {
+                if (state.entry(position) == null && position > committed && !chosen.contains(position)) {
+                    remove(atNanos, entries.subMap(position, position + 1));
+                }
             }
         }
 
@@ -145,16 +149,19 @@ final class LogRows {
         }
     }
 
-    void take(TraceEvent event) {
-        if (event instanceof Noted noted) {
-            own(noted.node()).take(noted.atNanos(), noted.fact());
-        } else if (event instanceof ProcessChanged changed && logs.containsKey(changed.node())) {
-            if (changed.change() == Change.CRASHED) {
-                own(changed.node()).crash(changed.atNanos());
-            } else if (changed.change() == Change.RESTARTED) {
-                own(changed.node()).started = true;
-            }
-        }
+    @Override
+    public void noted(Noted noted, ReplicaState state, boolean starting) {
+        own(noted.node()).take(noted.atNanos(), noted.fact());
+    }
+
+    @Override
+    public void crashed(ProcessChanged crash, ReplicaState state) {
+        own(crash.node()).crash(crash.atNanos());
+    }
+
+    @Override
+    public void recovered(ProcessChanged restart, ReplicaState state) {
+        own(restart.node()).recover(restart.atNanos(), state);
     }
 
     private Own own(NodeId node) {

@@ -1,5 +1,6 @@
 package dev.anachron.player;
 
+import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.check.order.WriteOrder;
@@ -33,13 +34,16 @@ final class NodeStateRecorder {
         Clocks clocks = new Clocks();
         StateRows states = new StateRows(shots, words);
         LogRows logs = new LogRows(shots, words);
-        HoldingRows holdings = new HoldingRows(shots, words, orders(run.trace()));
+        HoldingRows holdings = new HoldingRows(shots, words);
         LeaseRows leases = new LeaseRows(shots, words, clocks);
         for (TraceEvent event : run.trace().events()) {
             clocks.take(event);
             states.take(event);
-            logs.take(event);
-            holdings.take(event);
+        }
+        for (Trace shard : run.trace().byShard()) {
+            ClusterTimeline timeline = new ClusterTimeline(shard);
+            timeline.replay(shard.events().endNanos(), logs);
+            timeline.replay(shard.events().endNanos(), holdings.observer(WriteOrder.of(shard)));
         }
         states.read(run.states());
         leases.read(run.states());
@@ -103,17 +107,6 @@ final class NodeStateRecorder {
         return used;
     }
 
-    /** The order of writes at each node. Every shard has its own. */
-    private static Function<NodeId, WriteOrder> orders(Trace trace) {
-        if (!trace.shards().divided()) {
-            WriteOrder order = WriteOrder.of(trace);
-            return node -> order;
-        }
-        Map<Shard, WriteOrder> orders = new LinkedHashMap<>();
-        trace.shards().all().forEach(shard -> orders.put(shard, WriteOrder.of(trace.of(shard))));
-        WriteOrder ofRouters = WriteOrder.of(Trace.NONE);
-        return node -> orders.getOrDefault(trace.shards().of(node), ofRouters);
-    }
 
     private List<Grip> grips(List<FaultReport> faults) {
         List<Grip> rows = new ArrayList<>();

@@ -169,7 +169,7 @@ class NodeStateRecorderTest {
             10 n1 append 1@1 a, 20 n1 truncate 1, 30 n1 append 1@1 a  | 10: 1 is 1 a, 20: 1 is -, 30: 1 is 1 a
             10 n1 append 1@1 a, 20 n1 truncate 2                      | 10: 1 is 1 a
             10 n1 append 1@1 a, 15 n1 append 2@1 b, 20 n1 crashed, 30 n1 restarted, 30 n1 recover 1 | 10: 1 is 1 a, 15: 2 is 1 b, 30: 2 is -
-            10 n1 append 1@1 a, 20 n1 crashed, 30 n1 restarted, 31 n1 role follower | 10: 1 is 1 a, 31: 1 is -
+            10 n1 append 1@1 a, 20 n1 crashed, 30 n1 restarted, 31 n1 role follower | 10: 1 is 1 a, 30: 1 is -
             10 n1 append 1@1 a, 15 n1 append 2@1 b, 20 n1 compact 1@1 | 10: 1 is 1 a, 15: 2 is 1 b, 20: 1 is -
             10 n1 append 1@1 a, 20 n1 install 3@2                     | 10: 1 is 1 a, 20: 1 is -
             10 n1 append 1@1 a, 20 n1 install 1@1                     | 10: 1 is 1 a

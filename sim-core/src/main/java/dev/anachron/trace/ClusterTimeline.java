@@ -41,6 +41,9 @@ public final class ClusterTimeline {
 
         /** A node that has started again has said all that its disk had kept. */
         void recovered(ProcessChanged restart, ReplicaState state);
+
+        /** A node has lost its memory. What its disk has kept shows when it has recovered. */
+        default void crashed(ProcessChanged crash, ReplicaState state) {}
     }
 
     /** The timeline of a trace. */
@@ -211,6 +214,7 @@ public final class ClusterTimeline {
                     && changed.change() == Change.CRASHED) {
                 silent.remove(changed.node());
                 settle(changed.node());
+                observer.crashed(changed, state(changed.node()));
             } else if (event instanceof ProcessChanged changed
                     && changed.change() == Change.RESTARTED) {
                 silent.put(changed.node(), changed);

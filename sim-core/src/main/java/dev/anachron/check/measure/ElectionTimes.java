@@ -1,5 +1,14 @@
 package dev.anachron.check.measure;
 
+import java.util.TreeMap;
+import java.util.NavigableSet;
+import java.util.Map;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.Deque;
+import java.util.ArrayDeque;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
@@ -27,12 +36,18 @@ public final class ElectionTimes {
 
     private static final long NONE = -1;
 
+    private final ClusterTimeline timeline;
+    private final Set<NodeId> nodes = new TreeSet<>();
+    private final Map<NodeId, NavigableSet<Long>> crashes = new TreeMap<>();
     private final List<Long> times = new ArrayList<>();
-    private final SortedSet<String> up = new TreeSet<>();
-    private final SortedSet<String> deaf = new TreeSet<>();
-    private @Nullable NodeId leader;
-    private long epoch = NONE;
+
+    /** The leaders that have not been elected yet, without those of outdated epochs. */
+    private final Deque<Span<Noted>> coming = new ArrayDeque<>();
+
+    private @Nullable Span<Noted> leader;
     private long crashedNanos = NONE;
+    private final Set<NodeId> informed = new TreeSet<>();
+
     /**
      * The new leader's first message, by order of sending, and its type, since the other nodes get
      * messages of their own.
@@ -41,7 +56,25 @@ public final class ElectionTimes {
 
     private String firstType = "";
 
-    private ElectionTimes() {}
+    private ElectionTimes(ClusterTimeline timeline) {
+        this.timeline = timeline;
+        timeline.roles().forEach(role -> nodes.add(role.began().node()));
+        timeline.stops().stream()
+                .filter(stop -> stop.began().change() == Change.CRASHED)
+                .forEach(stop -> crashes.computeIfAbsent(stop.began().node(), unused -> new TreeSet<>())
+                        .add(stop.fromNanos()));
+        for (Span<Noted> led : timeline.leaderships()) {
+            if (coming.isEmpty() || epoch(led) > epoch(coming.getLast())) {
+                coming.add(led);
+            } else if (isSame(led.began(), coming.getLast().ended())) { // it said again that it leads
+                coming.add(new Span<>(coming.removeLast().began(), led.ended()));
+            }
+        }
+    }
+
+    private static long epoch(Span<Noted> led) {
+        return ((Fact.Role) led.began().fact()).epoch();
+    }
 
     /** The times in nanoseconds, in the order of the crashes, one shard after the other. */
     public static List<Long> of(Dossier run) {
@@ -49,81 +82,62 @@ public final class ElectionTimes {
     }
 
     private static List<Long> find(Dossier run) {
-        List<Long> all = new ArrayList<>();
         if (run.parts().stream()
                 .flatMap(part -> part.timeline().leaderships().stream())
                 .noneMatch(leadership -> leadership.endedBy(Change.CRASHED))) {
-            return all; // without reading messages, for which a sweep repeats the run
+            return List.of(); // without reading messages, for which a sweep repeats the run
         }
-        List<ElectionTimes> byShard = new ArrayList<>();
-        run.trace().deal(shard -> {
-            ElectionTimes times = new ElectionTimes();
-            byShard.add(times);
-            return times::see;
-        });
-        byShard.forEach(times -> all.addAll(times.times));
-        return List.copyOf(all);
+        List<ElectionTimes> byShard = run.parts().stream()
+                .map(part -> new ElectionTimes(part.timeline()))
+                .toList();
+        Iterator<ElectionTimes> inOrder = byShard.iterator();
+        run.trace().deal(shard -> inOrder.next()::see);
+        return byShard.stream().flatMap(one -> one.times.stream()).toList();
     }
 
     private void see(TraceEvent event) {
-        if (event instanceof Delivered delivered) {
-            if (crashedNanos != NONE && isFirstOfNew(delivered)) {
-                heard(delivered);
-            }
-        } else if (event instanceof Sent sent) {
-            if (firstId == NONE && sent.from().equals(leader)) {
-                firstId = sent.id();
-                firstType = sent.message().type();
-            }
-        } else if (event instanceof Noted noted) {
-            noted(noted);
-        } else if (event instanceof ProcessChanged changed) {
-            changed(changed);
-        }
-    }
-
-    private boolean isFirstOfNew(Delivered delivered) {
-        return firstId != NONE
-                && delivered.id() >= firstId
-                && delivered.from().equals(leader)
-                && delivered.message().type().equals(firstType);
-    }
-
-    private void heard(Delivered delivered) {
-        deaf.remove(delivered.to().name());
-        if (deaf.isEmpty()) {
-            times.add(delivered.atNanos() - crashedNanos);
-            crashedNanos = NONE;
-        }
-    }
-
-    private void noted(Noted noted) {
-        if (crashedNanos == NONE) {
-            up.add(noted.node().name());
-        }
-        if (!(noted.fact() instanceof Fact.Role role)) {
-            return;
-        }
-        if (role.leads() && role.epoch() > epoch) {
-            leader = noted.node();
-            epoch = role.epoch();
+        if (event instanceof Noted && !coming.isEmpty() && isSame(event, coming.element().began())) {
+            leader = coming.remove();
             firstId = NONE;
-            deaf.addAll(up);
-            deaf.remove(leader.name());
-        } else if (noted.node().equals(leader) && !role.leads()) {
-            leader = null;
+            informed.clear();
+            informed.add(leader.began().node());
+        } else if (leader != null) {
+            seeDuring(leader, event);
         }
     }
 
-    private void changed(ProcessChanged changed) {
-        if (changed.change() != Change.CRASHED) {
-            return;
-        }
-        up.remove(changed.node().name());
-        deaf.remove(changed.node().name());
-        if (changed.node().equals(leader)) {
+    private void seeDuring(Span<Noted> led, TraceEvent event) {
+        NodeId node = led.began().node();
+        if (isSame(event, led.ended())) {
             leader = null;
-            crashedNanos = crashedNanos == NONE ? changed.atNanos() : crashedNanos;
+            if (crashedNanos == NONE && led.endedBy(Change.CRASHED)) {
+                crashedNanos = event.atNanos();
+            }
+        } else if (event instanceof Sent sent && firstId == NONE && sent.from().equals(node)) {
+            firstId = sent.id();
+            firstType = sent.message().type();
+        } else if (event instanceof Delivered delivered
+                && crashedNanos != NONE
+                && firstId != NONE
+                && delivered.id() >= firstId
+                && delivered.from().equals(node)
+                && delivered.message().type().equals(firstType)) {
+            informed.add(delivered.to());
+            if (nodes.stream().allMatch(one -> informed.contains(one) || !survived(one, delivered.atNanos()))) {
+                times.add(delivered.atNanos() - crashedNanos);
+                crashedNanos = NONE;
+            }
         }
+    }
+
+    /** A trace in a file gives new objects each time that it is read. */
+    private static boolean isSame(TraceEvent event, @Nullable TraceEvent other) {
+        return other != null && event.atNanos() == other.atNanos() && event.equals(other);
+    }
+
+    /** Whether it has had a role ever since the leader crashed. */
+    private boolean survived(NodeId node, long nowNanos) {
+        Long crash = crashes.getOrDefault(node, new TreeSet<>()).ceiling(crashedNanos);
+        return timeline.role(node, crashedNanos) != null && (crash == null || crash > nowNanos);
     }
 }
