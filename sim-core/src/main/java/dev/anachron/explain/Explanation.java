@@ -56,10 +56,11 @@ public final class Explanation {
      *
      * @param subject the name of the checker, or of the measure whose limit is broken
      */
-    public static List<Claim> of(String subject, Verdict verdict, Dossier run, Causes causes) {
+    public static List<Claim> of(String subject, Verdict verdict, Dossier run, Causes found) {
         if (verdict.status() != Status.INVALID) {
             return List.of();
         }
+        Causes causes = Waits.isAbout(subject) ? ofToldWaits(subject, run, found) : found;
         List<Claim> claims =
                 new ArrayList<>(Waits.isAbout(subject) ? ofWaits(subject, run, causes) : List.of());
         if (claims.isEmpty()) {
@@ -162,6 +163,24 @@ public final class Explanation {
                         || Checkers.COORDINATION.stream()
                                 .anyMatch(checker -> checker.name().equals(subject)))
                 && Wakings.possible(run);
+    }
+
+    /** Without the ways that break the limit by another outage: one that was over before, or that begins late in the told one. */
+    private static Causes ofToldWaits(String subject, Dossier run, Causes all) {
+        if (all.ways().size() < 2) {
+            return all;
+        }
+        Dossier part = Waits.worstPart(subject, run);
+        StoryBuilder story = new StoryBuilder(part, all);
+        List<Causes.Way> told = Waits.longest(subject, part).stream()
+                .filter(wait -> wait.client() != null)
+                .flatMap(wait ->
+                        story.ways(wait.fromNanos(), wait.fromNanos() + wait.nanos() / 2).stream())
+                .toList();
+        List<Causes.Way> ways = all.ways().stream().filter(told::contains).toList();
+        return ways.isEmpty() || ways.equals(all.ways())
+                ? all
+                : new Causes(ways, false, all.effective(), all.planned());
     }
 
     /** Several outages may have a fault in common, which is told once. */

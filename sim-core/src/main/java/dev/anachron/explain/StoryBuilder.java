@@ -221,7 +221,7 @@ final class StoryBuilder {
     }
 
     /** Of several ways, a story is about those that had struck completely, and best about those that still acted. */
-    private List<Causes.Way> ways(long sinceNanos, long untilNanos) {
+    List<Causes.Way> ways(long sinceNanos, long untilNanos) {
         List<Span<FaultChanged>> before = timeline().faults().stream()
                 .filter(strike -> strike.fromNanos() <= untilNanos)
                 .toList();

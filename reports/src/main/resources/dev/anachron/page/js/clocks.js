@@ -328,8 +328,8 @@
     var note = document.createElement('p');
     note.className = 'note';
     note.textContent = 'Lines: how far a clock is ahead of true time; whole: the monotonic clock, broken:'
-      + ' the wall clock, band: what it claims. Bars, by true time: what somebody relies on (light), and'
-      + ' what others promise so that they can (dark), each up to its end by their own clock. Framed: what'
+      + ' the wall clock, band: what it claims. Bars, by true time: what somebody relies on (strong), and'
+      + ' what others promise so that they can (faint), each up to its end by their own clock. Framed: what'
       + ' is left at the playhead. ▼: when it would be over if that clock were right.';
     box.appendChild(note);
 

@@ -1,5 +1,6 @@
 package dev.anachron.run.cause;
 
+import dev.anachron.check.Verdict.Evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.engine.Simulation;
@@ -98,6 +99,25 @@ class OutagesTest {
         }
         assertThat(blame.enough()).isEqualTo(List.of(needed));
         assertThat(needed).contains(2);
+    }
+
+    /** The pause alone breaks the limit, too, but by an outage that begins when this one is almost over. */
+    @Test
+    void aFaultThatCausesAnotherOutageIsNotTheCauseOfThisOne() throws InvalidScenarioException {
+        Judged told = StoryCauses.of(run("""
+                name: two-outages
+                seed: 6
+                duration: 4s
+                cluster: { protocol: primary-backup, nodes: 3, settings: { replication: sync } }
+                network: { latency: 2ms }
+                clients: [{ name: c1, workload: register, rate: 20/s }]
+                faults: [{ at: 1s, for: 800ms, crash: n3 }, { at: 1600ms, for: 900ms, pause: n2 }]
+                expect: { unavailable-for: "< 300ms" }
+                """));
+        assertThat(told.story(told.limits().get(0)))
+                .last()
+                .extracting(Evidence::text)
+                .isEqualTo("The crash at 1.000 s is enough for it; other faults may be, too.");
     }
 
     /** Otherwise the smallest form of an outage would be one request at the end of a run. */

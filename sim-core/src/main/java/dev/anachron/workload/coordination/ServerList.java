@@ -46,10 +46,10 @@ public final class ServerList implements Recipe {
 
     private List<String> servers = List.of();
     /** Every call waits for it, so it is made once. */
-    private final transient Described callee = to -> to.value(
-            servers.isEmpty()
-                    ? "a server to appear in its copy of the list /" + Registration.PARENT
-                    : "an answer from " + servers.get(0) + ", the first server in its list");
+    private final transient Described callee = to -> to.value(awaited());
+
+    /** Whether the request for its list set a watch. Only stories need this. */
+    private transient boolean watched = true;
 
     private boolean calling;
     private long calls;
@@ -97,10 +97,18 @@ public final class ServerList implements Recipe {
         boolean onlyToWatch = asked.watch() && bugs.contains(WatchBug.READ_THEN_WATCH);
         if (!onlyToWatch) {
             servers = Value.items(answer).stream().map(Value::text).toList();
+            watched = asked.watch();
         }
     }
 
     // Calls
+
+    private String awaited() {
+        return (servers.isEmpty()
+                        ? "a server to appear in its copy of the list /" + Registration.PARENT
+                        : "an answer from " + servers.get(0) + ", the first server in its list")
+                + (watched ? "" : " (it had read the list without a watch, and was told of no change)");
+    }
 
     @Override
     public void worked(Hands hands) {
