@@ -190,6 +190,27 @@
           </execution>
         </executions>
       </plugin>
+      <!-- jte writes its sources in every build. With the times of their templates, they are compiled only after a change. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>template-times</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <touch verbose="false">
+                  <fileset dir="${project.basedir}/src/main/jte" />
+                  <globmapper from="*.jte" to="${project.build.directory}/generated-sources/jte/dev/anachron/page/generated/Jte*Generated.java" />
+                </touch>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Checks the types that the page's scripts state in their comments. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

@@ -1,8 +1,5 @@
 package dev.anachron.player;
 
-import java.util.function.Predicate;
-import dev.anachron.trace.ReplicaState;
-import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
@@ -12,10 +9,10 @@ import dev.anachron.player.NodeStates.Holding;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Stored.Content;
 import dev.anachron.spi.Store;
-import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,10 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
@@ -96,7 +92,10 @@ final class HoldingRows {
                 }
             } else if (fact instanceof Fact.Apply apply) {
                 Command command = apply.command();
-                if (apply.effective() && command != null && !command.readsOnly() && !command.locks()) {
+                if (apply.effective()
+                        && command != null
+                        && !command.readsOnly()
+                        && !command.locks()) {
                     applied(noted.atNanos(), noted.node(), apply.entry(), command);
                 }
             } else if (fact instanceof Fact.Snapshot snapshot && snapshot.installed()) {
@@ -121,7 +120,8 @@ final class HoldingRows {
             }
         }
 
-        private void stored(long atNanos, ReplicaState state, Fact.Stored stored, Fact.Written what) {
+        private void stored(
+                long atNanos, ReplicaState state, Fact.Stored stored, Fact.Written what) {
             // After a power cut a version may be used again, so what the node says comes first.
             Content written = new Content(what.command().key(), what.value());
             Content content = stored.content() == null ? written : stored.content();
@@ -129,7 +129,8 @@ final class HoldingRows {
             boolean hint = stored.holding() == Fact.Stored.Holding.HINTED
                     || stored.holding() == Fact.Stored.Holding.DISCARDED;
             Held own = at(hint ? hinted : held, content.key(), state.node());
-            own.versions.put(stored.version(), deleted ? Value.nothing("deleted") : content.value());
+            own.versions.put(
+                    stored.version(), deleted ? Value.nothing("deleted") : content.value());
             own.keep(atNanos, hint ? state::keepsHint : state.versions(content.key())::contains);
         }
 

@@ -1,7 +1,5 @@
 package dev.anachron.player;
 
-import dev.anachron.trace.ReplicaState;
-import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
@@ -9,10 +7,10 @@ import dev.anachron.player.NodeStates.Log;
 import dev.anachron.player.NodeStates.Steps;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.NodeState.Meaning;
-import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,8 +52,6 @@ final class LogRows implements ClusterTimeline.Observer {
         /** The positions chosen after the first gap. */
         private final SortedSet<Long> chosen = new TreeSet<>();
 
-        
-
         void take(long atNanos, Fact fact) {
             if (fact instanceof Fact.Append append) {
                 put(atNanos, append.entry(), append.content());
@@ -77,7 +73,9 @@ final class LogRows implements ClusterTimeline.Observer {
         /** Removes the entries that the disk has lost. */
         void recover(long atNanos, ReplicaState state) {
             for (long position : List.copyOf(entries.keySet())) {
-                if (state.entry(position) == null && position > committed && !chosen.contains(position)) {
+                if (state.entry(position) == null
+                        && position > committed
+                        && !chosen.contains(position)) {
                     remove(atNanos, entries.subMap(position, position + 1));
                 }
             }

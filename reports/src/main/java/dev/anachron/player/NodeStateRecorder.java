@@ -1,24 +1,20 @@
 package dev.anachron.player;
 
-import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.Shards.Shard;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.player.Film.Window;
 import dev.anachron.player.NodeStates.Grip;
 import dev.anachron.trace.Clocks;
+import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /** Records the states of the nodes as a film's {@link NodeStates}. */
@@ -106,7 +102,6 @@ final class NodeStateRecorder {
         used.remove((long) WordTable.NONE);
         return used;
     }
-
 
     private List<Grip> grips(List<FaultReport> faults) {
         List<Grip> rows = new ArrayList<>();

@@ -1,13 +1,14 @@
 package dev.anachron.generated;
 
-import dev.anachron.spi.Service;
-import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.scenario.Setup.Cluster;
+import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Usage;
+
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
@@ -69,7 +70,10 @@ final class Aim {
     }
 
     private void narrow(
-            Map<String, Object> given, Setting setting, List<Object> values, ToLongFunction<Object> met) {
+            Map<String, Object> given,
+            Setting setting,
+            List<Object> values,
+            ToLongFunction<Object> met) {
         List<Object> best = best(values, met);
         if (best.size() < values.size()) {
             given.put(setting.name(), draws.oneOf(best));

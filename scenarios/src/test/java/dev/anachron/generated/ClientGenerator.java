@@ -93,7 +93,11 @@ record ClientGenerator(Draws draws, Parties parties) {
     private Object levels() {
         Aim aim = parties.aim();
         if (aim != null) {
-            return map("reads", aim.levels().reads().text(), "writes", aim.levels().writes().text());
+            return map(
+                    "reads",
+                    aim.levels().reads().text(),
+                    "writes",
+                    aim.levels().writes().text());
         }
         List<String> writes = parties.levels("writes");
         String read = level("reads");

@@ -1,6 +1,5 @@
 package dev.anachron.generated;
 
-import org.jspecify.annotations.Nullable;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.base.SimTime;
@@ -9,9 +8,9 @@ import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
-
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a scenario that is drawn first, and to which all other parts refer.
@@ -20,7 +19,12 @@ import java.util.stream.Stream;
  * @param millis how long clients and faults are active
  * @param aim null unless the scenario is to meet the preconditions of a promise
  */
-record Parties(Cluster cluster, String system, List<String> clients, int millis, @Nullable Aim aim) {
+record Parties(
+        Cluster cluster,
+        String system,
+        List<String> clients,
+        int millis,
+        @Nullable Aim aim) {
     Parties with(Cluster exact) {
         return new Parties(exact, system, clients, millis, aim);
     }

@@ -1,11 +1,11 @@
 package dev.anachron.generated;
 
-import dev.anachron.scenario.Setup.Cluster;
 import static dev.anachron.generated.Draws.map;
 
 import dev.anachron.generated.Document.Entry;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.workload.WorkloadKind;
 import dev.anachron.workload.Workloads;
 import java.util.List;
@@ -88,7 +88,9 @@ public final class ScenarioGenerator {
                     BARE.computeIfAbsent(sized, unused -> Optional.ofNullable(bare.setup()));
             if (setup.isPresent()) {
                 Cluster cluster = setup.get().cluster();
-                Aim aim = system.isEmpty() && Aim.isPossible(cluster) && draws.percent(AIMED) ? new Aim(draws, cluster) : null;
+                Aim aim = system.isEmpty() && Aim.isPossible(cluster) && draws.percent(AIMED)
+                        ? new Aim(draws, cluster)
+                        : null;
                 Parties parties = new Parties(cluster, system, clients, millis, aim);
                 Document drawn = head.with("cluster", clusters.detailed(sized, parties));
                 boolean needsRegions = drawn.yaml().contains("region");
@@ -97,8 +99,7 @@ public final class ScenarioGenerator {
                 Setup exact = detailed.setup();
                 return exact == null
                         ? detailed
-                        : completed(
-                                detailed, parties.with(exact.cluster()));
+                        : completed(detailed, parties.with(exact.cluster()));
             }
             if (attempt == 10) {
                 return bare;

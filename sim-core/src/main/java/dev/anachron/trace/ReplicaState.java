@@ -1,6 +1,5 @@
 package dev.anachron.trace;
 
-import java.util.List;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
@@ -62,7 +61,6 @@ public final class ReplicaState {
         return Collections.unmodifiableSortedSet(
                 versions.getOrDefault(key, Collections.emptySortedSet()));
     }
-
 
     /** Whether it keeps a version for another node. */
     public boolean keepsHint(Version version) {

@@ -1,8 +1,8 @@
 package dev.anachron.run.cause;
 
-import dev.anachron.check.Verdict.Evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
 import dev.anachron.load.InvalidScenarioException;

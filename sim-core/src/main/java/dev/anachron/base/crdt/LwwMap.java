@@ -5,7 +5,6 @@ import dev.anachron.base.Description;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 
-import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

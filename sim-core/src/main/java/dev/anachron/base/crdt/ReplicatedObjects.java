@@ -11,7 +11,6 @@ import dev.anachron.base.crdt.Update.Included;
 import dev.anachron.base.crdt.Update.Inserted;
 import dev.anachron.base.crdt.Update.Placed;
 import dev.anachron.base.crdt.Update.Removed;
-import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;

@@ -1,27 +1,25 @@
 package dev.anachron.check.measure;
 
-import java.util.TreeMap;
-import java.util.NavigableSet;
-import java.util.Map;
-import java.util.Iterator;
-import java.util.Set;
-import java.util.Deque;
-import java.util.ArrayDeque;
-import dev.anachron.trace.Span;
-import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -61,12 +59,14 @@ public final class ElectionTimes {
         timeline.roles().forEach(role -> nodes.add(role.began().node()));
         timeline.stops().stream()
                 .filter(stop -> stop.began().change() == Change.CRASHED)
-                .forEach(stop -> crashes.computeIfAbsent(stop.began().node(), unused -> new TreeSet<>())
+                .forEach(stop -> crashes.computeIfAbsent(
+                                stop.began().node(), unused -> new TreeSet<>())
                         .add(stop.fromNanos()));
         for (Span<Noted> led : timeline.leaderships()) {
             if (coming.isEmpty() || epoch(led) > epoch(coming.getLast())) {
                 coming.add(led);
-            } else if (isSame(led.began(), coming.getLast().ended())) { // it said again that it leads
+            } else if (isSame(
+                    led.began(), coming.getLast().ended())) { // it said again that it leads
                 coming.add(new Span<>(coming.removeLast().began(), led.ended()));
             }
         }
@@ -96,7 +96,9 @@ public final class ElectionTimes {
     }
 
     private void see(TraceEvent event) {
-        if (event instanceof Noted && !coming.isEmpty() && isSame(event, coming.element().began())) {
+        if (event instanceof Noted
+                && !coming.isEmpty()
+                && isSame(event, coming.element().began())) {
             leader = coming.remove();
             firstId = NONE;
             informed.clear();
@@ -123,7 +125,9 @@ public final class ElectionTimes {
                 && delivered.from().equals(node)
                 && delivered.message().type().equals(firstType)) {
             informed.add(delivered.to());
-            if (nodes.stream().allMatch(one -> informed.contains(one) || !survived(one, delivered.atNanos()))) {
+            if (nodes.stream()
+                    .allMatch(
+                            one -> informed.contains(one) || !survived(one, delivered.atNanos()))) {
                 times.add(delivered.atNanos() - crashedNanos);
                 crashedNanos = NONE;
             }

@@ -99,9 +99,10 @@ public final class IsolationJudge {
                 || all.values().stream().noneMatch(verdict -> verdict.status() == Status.INVALID)) {
             return all;
         }
-        Verdict doubt = Verdict.unknown("Several transactions without an answer wrote the same value to "
-                + on.keys().text(on.guessed().nextSetBit(0))
-                + ": a read of that does not say which of them it saw.");
+        Verdict doubt =
+                Verdict.unknown("Several transactions without an answer wrote the same value to "
+                        + on.keys().text(on.guessed().nextSetBit(0))
+                        + ": a read of that does not say which of them it saw.");
         new IsolationJudge(on.without(on.guessed()), budget, numbers)
                 .judge(map)
                 .forEach((level, sure) -> all.computeIfPresent(

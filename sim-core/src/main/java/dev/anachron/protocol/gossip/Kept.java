@@ -6,7 +6,6 @@ import dev.anachron.base.crdt.Maps;
 import dev.anachron.base.crdt.ReplicatedObjects;
 import dev.anachron.spi.Durable;
 
-import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,12 +1,12 @@
 package dev.anachron.protocol.gossip;
 
-import dev.anachron.base.crdt.Maps;
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.base.crdt.Maps;
 import dev.anachron.base.crdt.ReplicatedObjects;
 import dev.anachron.base.crdt.Types;
 import dev.anachron.base.crdt.Update;
@@ -154,7 +154,8 @@ final class Replica implements Node {
     }
 
     private void take(Own own) {
-        SortedMap<String, Version> newest = Maps.with(kept.newest(), own.update().key(), own.version(), Version::max);
+        SortedMap<String, Version> newest =
+                Maps.with(kept.newest(), own.update().key(), own.version(), Version::max);
         last = own.version().position() + own.update().ids() - 1;
         kept = new Kept(
                 kept.objects().after(own.update()), newest, Math.max(kept.greatest(), last));

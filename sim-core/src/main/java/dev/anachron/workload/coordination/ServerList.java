@@ -107,7 +107,9 @@ public final class ServerList implements Recipe {
         return (servers.isEmpty()
                         ? "a server to appear in its copy of the list /" + Registration.PARENT
                         : "an answer from " + servers.get(0) + ", the first server in its list")
-                + (watched ? "" : " (it had read the list without a watch, and was told of no change)");
+                + (watched
+                        ? ""
+                        : " (it had read the list without a watch, and was told of no change)");
     }
 
     @Override
