@@ -143,6 +143,27 @@ class StoriesAreTrueTest {
                 .contains(said.split(" & "));
     }
 
+    /** The backup gets the entry with another item. That is not the entry of which the client was told. */
+    @Test
+    void ofAnEntryThatWasAlteredOnItsWay() throws InvalidScenarioException {
+        Source source = new Source("altered.yaml", """
+                name: altered
+                duration: 1s
+                cluster: { protocol: primary-backup, settings: { replication: async }, nodes: 2, disk: { sync: 900ms } }
+                network: { latency: 2ms, links: { c1-n1: 20ms } }
+                clients: [{ name: c1, sees: [n1] }]
+                script: [{ at: 100ms, client: c1, write: { x: 1 } }, { at: 300ms, client: c1, read: x }]
+                faults:
+                  - { at: 50ms, for: 200ms, corrupt: { share: 100%, undetected: true, type: Replicate } }
+                  - { at: 500ms, for: 50ms, power-cut: all }
+                """);
+
+        audit("altered", ScenarioLoader.load(source, Overrides.NONE).scenario(), true);
+
+        assertThat(wrong).isEmpty();
+        assertThat(kinds).containsKey("Gone");
+    }
+
     private void audit(String name, Scenario scenario, boolean withCauses) {
         scenario.variants().forEach(variant -> audit(name, scenario, variant, withCauses));
     }

@@ -42,9 +42,14 @@ final class EntryPresence implements Copies.Presence {
                 .takeWhile(noted -> told == null || noted.atNanos() <= told.returnedNanos())
                 .filter(noted -> content(noted.fact()) != null)
                 .toList();
-        this.content = before.isEmpty()
+        // An execution names its command, but a copy in another log may have been altered on its way.
+        List<Noted> executions = before.stream()
+                .filter(noted -> noted.fact() instanceof Fact.Apply)
+                .toList();
+        List<Noted> sure = told == null || executions.isEmpty() ? before : executions;
+        this.content = sure.isEmpty()
                 ? null
-                : content(before.get(told == null ? 0 : before.size() - 1).fact());
+                : content(sure.get(told == null ? 0 : sure.size() - 1).fact());
     }
 
     private @Nullable Described content(Fact fact) {

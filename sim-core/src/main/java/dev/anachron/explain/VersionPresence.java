@@ -81,6 +81,7 @@ final class VersionPresence implements Copies.Presence {
         states.put(noted.node(), state);
         if (noted.fact() instanceof Fact.Written written
                 && written.command().key().equals(key())) {
+            merged.getOrDefault(noted.node(), new TreeSet<>()).remove(written.version());
             take(written, noted.equals(made));
         } else if (noted.fact() instanceof Fact.Stored stored
                 && state.versions(key()).contains(stored.version())) {
