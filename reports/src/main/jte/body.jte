@@ -5,29 +5,24 @@
 <header class="answer">
 <p class="kicker">@if(!index.isEmpty())<a href="${index}">All scenarios</a> · @endif${index.isEmpty() ? "Anachron report · " : ""}${page.imprint().scenario()}</p>
 <h1>${page.question()}</h1>
+@if(!page.story().isEmpty())<p class="cast">${page.story()}</p>@endif
 @template.reply(page = page)
 @template.words(words = page.words())
-@template.glance(page = page)
+@template.glance(variant = page.shown(), named = page.shown() != page.variants().get(0))
 @template.words(words = page.wordsOfVariants())
 @template.remedies(page = page)
-<div class="facts">
-@if(!page.vacuous().isEmpty())<span class="flag">⚠ ${page.vacuous()}; see why below</span>@endif
-<span>seed <b>${page.imprint().seed()}</b></span>
-<span>version <b>${page.imprint().version()}</b></span>
-<span class="again"><code id="command">${page.imprint().command()}</code><button type="button" class="copy" data-copy="command" hidden>Copy</button></span>
-</div>
+@if(!page.vacuous().isEmpty())<p class="flag">⚠ ${page.vacuous()}; see why below</p>@endif
 </header>
 <nav aria-label="Sections">
-<a href="#comparison">Comparison</a>
 @for(var variant : page.variants())<a href="#${variant.row().anchor()}" title="${variant.row().mark().text()}">${variant.row().name()}</a>@endfor
-<a href="#legend">How to read the marks</a>
+<a class="apart" href="#comparison">${page.variants().size() > 1 ? "All variants" : "Numbers"}</a>
 </nav>
 <main>
-@template.comparison(page = page)
-@template.sides(sides = page.sides())
 @for(var variant : ForSupport.of(page.variants()))
 @template.variant(variant = variant.get(), imprint = page.imprint(), film = variant.getIndex(), pictured = variant.get() == page.shown())
 @endfor
+@template.comparison(page = page)
+@template.sides(sides = page.sides())
 @template.sheet(page = page)
 </main>
 @template.legend(page = page)

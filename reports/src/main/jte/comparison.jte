@@ -2,14 +2,10 @@
 @import dev.anachron.page.PageView
 @param PageView page
 <section id="comparison">
-<h2>Variants side by side</h2>
-@if(!page.story().isEmpty())<p class="story">${page.story()}</p>@endif
-@if(!page.shownPictures().isEmpty())<div class="charts">
-@for(var picture : page.shownPictures())
-@template.picture(picture = picture, place = "all")
-@endfor
-</div>@endif
+<h2>${page.variants().size() > 1 ? "All variants" : "Numbers"}</h2>
+@template.charts(pictures = page.shownPictures(), place = "all")
 @if(!page.published().rows().isEmpty())@template.published(published = page.published())@endif
+<details class="more"><summary><h3>Verdicts and numbers in one table</h3></summary>
 <div class="scroll" tabindex="0" role="region" aria-label="Variants side by side">
 <table class="compare">
 <thead><tr>
@@ -64,14 +60,16 @@
 </tbody>
 </table>
 </div>
+</details>
 @if(page.variants().size() > 1)
 <section class="player" aria-label="The variants over the same time">
-<h3>The same time in every variant</h3>
+<details class="more" data-whole-run><summary><h3>The same time in every variant</h3></summary>
 <p class="note">One axis and one playhead for all: drag, or hold Shift and turn the wheel, to see it closer.</p>
 @template.swatches(marks = page::shows)
 @for(var variant : ForSupport.of(page.variants()))
 <div class="view beside" data-view="beside" data-film="${variant.getIndex()}"></div>
 @endfor
+</details>
 </section>
 @endif
 </section>

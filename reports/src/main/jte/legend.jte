@@ -1,14 +1,14 @@
 @import dev.anachron.page.PageView
 @param PageView page
 <footer id="legend">
-<h2>How to read the marks</h2>
+<details class="more"><summary><h3>How to read the marks</h3></summary>
 <dl class="legend">
 @if(page.shows("read"))<dt><svg class="timeline key" viewBox="0 0 60 24" aria-hidden="true"><path class="bars near read" d="M6 12h48"/></svg></dt><dd>A read that returned a current value, from question to answer.</dd>@endif
 @if(page.shows("write"))<dt><svg class="timeline key" viewBox="0 0 60 24" aria-hidden="true"><path class="bars near write" d="M6 12h48"/></svg></dt><dd>A write (or another change) that was acknowledged.</dd>@endif
 @if(page.shows("lock"))<dt><svg class="timeline key" viewBox="0 0 60 24" aria-hidden="true"><path class="bars near lock" d="M6 12h48"/></svg></dt><dd>A lock was asked for until it was free, or given back.</dd>@endif
 @if(page.shows("stale"))<dt><svg class="timeline key" viewBox="0 0 60 24" aria-hidden="true"><path class="bars near stale" d="M6 12h48"/></svg></dt><dd>A read that returned an old value: a newer one had been committed, or read by somebody, before the read began.@if(page.shows("lock")) Or the write of a client that had lost the lock.@endif</dd>@endif
 @if(page.shows("missed"))<dt><svg class="timeline key" viewBox="0 0 60 24" aria-hidden="true"><path class="bars near missed" d="M6 12h48"/></svg></dt><dd>The write that such a read missed, or an earlier read that knew of it. A dashed line, where there is one, leads from its acknowledgement to the read.</dd>@endif
-@if(page.shows("open"))<dt><svg class="timeline key" viewBox="0 0 60 24" aria-hidden="true"><path class="bars near open" d="M6 12h22"/><path class="tail" d="M28 12h26m-5 -4l5 4l-5 4"/></svg></dt><dd>Unknown outcome (<i>info</i>): the client gave up. Nobody knows whether it took effect, so it stays open.</dd>@endif
+@if(page.shows("open"))<dt><svg class="timeline key" viewBox="0 0 60 24" aria-hidden="true"><path class="bars near open" d="M6 12h22"/><path class="tail" d="M28 12h26m-5 -4l5 4l-5 4"/></svg></dt><dd>A time-out (<i>info</i>): the client gave up. It may have taken effect, so it stays open.</dd>@endif
 @if(page.shows("failed"))<dt><svg class="timeline key" viewBox="0 0 60 24" aria-hidden="true"><path class="bars near failed" d="M6 12h48"/></svg></dt><dd>Failed (<i>fail</i>): refused; it certainly had no effect.</dd>@endif
 @if(page.shows("fault"))<dt><svg class="timeline key" viewBox="0 0 60 24" aria-hidden="true"><rect class="fault" x="6" y="2" width="48" height="20"/></svg></dt><dd>A fault is at work. Its name stands at the top where there is room, and in the table of what went wrong.</dd>@endif
 @if(page.shows("reign"))<dt><svg class="timeline key" viewBox="0 0 60 24" aria-hidden="true"><rect class="reign" x="6" y="4" width="48" height="16"/></svg></dt><dd>While this node believes that it leads a term@if(page.shows("lock")), or this client has the lock by the lock service's account@endif.</dd>@endif
@@ -22,8 +22,8 @@
 <dt><span class="badge bad"><span class="glyph">✕</span>violated</span></dt><dd>The promise was broken, and the reason says where.</dd>
 <dt><span class="badge open"><span class="glyph">?</span>undecided</span></dt><dd>Nobody decided: the checker's budget ended first. Never to be read as holds.</dd>
 </dl>
-<p class="whole"><label><input type="checkbox" id="whole"> Print every table and drawing, too</label></p>
-<h2>The same run again</h2>
+</details>
+<details class="more"><summary><h3>Trace hashes</h3></summary>
 <p class="note">A run is its seed: the same scenario, seed and version make the same trace, and the trace hash proves it.</p>
 <div class="scroll">
 <table class="hashes">
@@ -34,5 +34,12 @@
 @endfor
 </tbody>
 </table>
+</div>
+</details>
+<div class="facts">
+<span>seed ${page.imprint().seed()}</span>
+<span>version ${page.imprint().version()}</span>
+<span class="again"><code id="command">${page.imprint().command()}</code><button type="button" class="copy" data-copy="command" hidden>Copy</button></span>
+<label class="whole"><input type="checkbox" id="whole"> Print every table and drawing, too</label>
 </div>
 </footer>

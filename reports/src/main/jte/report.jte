@@ -31,7 +31,7 @@
 <style>$unsafe{inlined.style()}</style>
 </head>
 <body id="predict">
-<a class="skip" href="#comparison">Skip to the comparison</a>
+<a class="skip" href="#${page.shown().row().anchor()}">Skip to the story</a>
 @template.body(page = page, index = index)
 @for(var variant : page.variants())
 <script type="text/plain" data-film="${variant.row().anchor()}">$unsafe{variant.film()}</script>

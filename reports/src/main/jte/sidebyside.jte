@@ -70,7 +70,7 @@
 <h2>Charts, on the same axes</h2>
 @for(var result : page.results())@for(var picture : result.page().shownPictures())
 <h3>@if(page.results().size() > 1)${result.letter()} · @endif${picture.title()}</h3>
-@template.picture(picture = picture, place = "all-" + result.letter())
+@template.charts(pictures = java.util.List.of(picture), place = "all-" + result.letter())
 @endfor@endfor
 @for(var row : page.charts())
 <h3>${row.first().title()}</h3>

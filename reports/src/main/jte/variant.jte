@@ -10,8 +10,7 @@
 <section class="variant${pictured ? " shown" : variant.row().mark().wrong() ? " also" : ""}" id="${id}">
 <h2>${variant.row().name()} @template.outcome(row = variant.row())</h2>
 @if(!variant.row().story().isEmpty())<p class="about">${variant.row().story()}</p>@endif
-<p class="changes">@if(variant.row().changes().isEmpty())The scenario as it is written.@else Changed: @for(var change : variant.row().changes())<code class="block">${change}</code>@endfor
-@endif</p>
+@if(!variant.row().changes().isEmpty())<p class="changes">Changed: @for(var change : variant.row().changes())<code>${change}</code> @endfor</p>@endif
 @if(!variant.row().vacuous().isEmpty())<aside class="vacuous" aria-label="Vacuous run">
 <p class="flag">⚠ Vacuous: this run proves less than it seems to.</p>
 <ul>
@@ -36,10 +35,11 @@
 <div class="view" data-view="cluster" data-film="${film}"></div>
 <div class="view" data-view="messages" data-film="${film}"></div>
 <p class="marks">Filled: leads; dashed: believes that it leads. Striped: broken on purpose; ✕: lost.</p>
-@if(!pictured)<div class="pictured">$unsafe{variant.glance().wide()}</div>@endif
+@if(!pictured)<div class="pictured">@template.glance(variant = variant, named = true)</div>@endif
 </div>
 </div>
-@for(var sentence : variant.story())<p class="story">${sentence}</p>@endfor
+<p class="counts">@for(var sentence : variant.story())<span>${sentence}</span> @endfor</p>
+@template.charts(pictures = variant.openCharts(), place = id)
 @if(!variant.lesson().questions().isEmpty())
 <ol class="asked" hidden>
 @for(var question : variant.lesson().questions())
@@ -50,15 +50,11 @@
 @if(!variant.blame().isEmpty())
 <h3>Which faults it took</h3>
 <p class="blame">@for(var piece : variant.blame())@if(piece.fault() >= 0)<button type="button" data-fault="${piece.fault()}" data-at="${piece.atNanos()}">${piece.text()}</button>@elseif(piece.message() >= 0)<button type="button" data-message="${piece.message()}" data-at="${piece.atNanos()}">${piece.text()}</button>@else${piece.text()}@endif@endfor</p>
-<p class="note">Found by running the same again, from the same seed, without some of its faults. Choose a fault to see it, and below, under “What if?”, the command that runs all without it.</p>
+<p class="note">Found by running the same again, from the same seed, without some of its faults. Choose a fault to see it. “What if?” below then has the command that runs all without it.</p>
 @endif
 @if(!variant.charts(Section.ODDS).isEmpty())
 <h3>When it was lost</h3>
-<div class="charts">
-@for(var picture : variant.charts(Section.ODDS))
-@template.picture(picture = picture, place = id)
-@endfor
-</div>
+@template.charts(pictures = variant.charts(Section.ODDS), place = id)
 @if(!variant.turns().isEmpty())
 <p class="note">What decided it. Choose a moment to see it.</p>
 <ol class="why">
@@ -70,20 +66,24 @@
 @endif
 
 <section class="player" aria-label="What happened, moment by moment">
-<h3>What happened, moment by moment</h3>
 @if(variant.hasTimeline())
-<h4>What the clients saw</h4>
+<details class="more"><summary><h3>What the clients saw</h3></summary>
 <div class="view" data-view="timeline" data-film="${film}"></div>
 @template.swatches(marks = variant::shows)
+</details>
 @endif
-<h4>What each node knows</h4>
+<details class="more"><summary><h3>Logs and state of each node</h3></summary>
 <div class="view" data-view="state" data-film="${film}"></div>
-<h4>Clocks and leases</h4>
+</details>
+<details class="more"><summary><h3>Clocks and leases</h3></summary>
 <div class="view" data-view="clocks" data-film="${film}"></div>
-<h4>Around the playhead</h4>
+</details>
+<details class="more"><summary><h3>The trace around the playhead</h3></summary>
 <div class="view framed scroll" data-view="transcript" data-film="${film}"></div>
-<h4>What if?</h4>
+</details>
+<details class="more"><summary><h3>What if?</h3></summary>
 <div class="view" data-view="what-if" data-film="${film}"></div>
+</details>
 </section>
 @if(variant.hasTimeline())
 <div class="still">
@@ -102,32 +102,10 @@
 @endif
 </div>
 @endif
-@if(!variant.charts(Section.CLOCKS).isEmpty())
-<h3>What the clocks showed</h3>
-<div class="charts">
-@for(var picture : variant.charts(Section.CLOCKS))
-@template.picture(picture = picture, place = id)
-@endfor
-</div>
-@endif
-
-@if(!variant.charts(Section.MORE).isEmpty())
-<details class="more"><summary><h3>Charts: leaders, staleness, latency, throughput</h3></summary>
-<div class="charts">
-@for(var picture : variant.charts(Section.MORE))
-@template.picture(picture = picture, place = id)
-@endfor
-</div>
+@if(!variant.foldedCharts().isEmpty())
+<details class="more"><summary><h3>More charts</h3></summary>
+@template.charts(pictures = variant.foldedCharts(), place = id)
 </details>
-@endif
-
-@if(!variant.charts(Section.PROMISES).isEmpty())
-<h3>Which promises held</h3>
-<div class="charts">
-@for(var picture : variant.charts(Section.PROMISES))
-@template.picture(picture = picture, place = id)
-@endfor
-</div>
 @endif
 
 @if(!variant.excerpt().isEmpty())
@@ -148,8 +126,8 @@
 @endif
 
 @if(!variant.drawn().isNothing())
-<h3>What the seed drew</h3>
-<p class="note">The nemesis drew all this from seed ${imprint.seed()}; the same command draws it again: <code>${imprint.command()}</code>. Another seed is another havoc. <code>anachron show --drawn</code> writes it out as a scenario to edit.</p>
+<details class="more"><summary><h3>What the seed drew</h3></summary>
+<p class="note">The nemesis drew all this from seed ${imprint.seed()}; the same command draws it again: <code>${imprint.command()}</code>. Another seed draws other faults. <code>anachron show --drawn</code> writes it out as a scenario to edit.</p>
 <dl class="drawn">
 @for(var value : variant.drawn().values())<dt>${value.name()}</dt><dd>${value.text()}</dd>
 @endfor
@@ -159,14 +137,15 @@
 @for(var fault : variant.drawn().faults())  - ${fault}
 @endfor</pre>
 </details>@endif
+</details>
 @endif
 
 @if(!variant.faults().isEmpty())
-<h3>What went wrong on purpose</h3>
+<details class="more"><summary><h3>Faults and their effects</h3></summary>
 <p class="note">A fault took effect when it changed something by itself. What went on meanwhile is no proof of that.</p>
 <div class="scroll" tabindex="0" role="region" aria-label="Faults and their effects">
 <table class="faults">
-<thead><tr><th scope="col">Fault</th><th scope="col">From</th><th scope="col">Until</th><th scope="col">Did it bite?</th><th scope="col">Effects</th><th scope="col">Meanwhile</th></tr></thead>
+<thead><tr><th scope="col">Fault</th><th scope="col">From</th><th scope="col">Until</th><th scope="col">Took effect</th><th scope="col">Effects</th><th scope="col">Meanwhile</th></tr></thead>
 <tbody>
 @for(var fault : variant.faults())
 <tr><th scope="row">${fault.what()}</th><td class="n">${fault.from()}</td><td class="n">${fault.until()}</td><td>@template.badge(badge = fault.bite())</td><td>${fault.effects()}</td><td class="small">${fault.meanwhile()}</td></tr>
@@ -174,9 +153,11 @@
 </tbody>
 </table>
 </div>
+</details>
 @endif
 
 <details class="more"><summary><h3>Every promise and every number</h3></summary>
+@template.charts(pictures = variant.charts(Section.PROMISES), place = id)
 @if(!variant.row().expectations().isEmpty())
 <h3>What the scenario expects</h3>
 <ul class="expected">

@@ -61,7 +61,7 @@ public record PageView(
     /** The pictures of all variants that the page itself shows. */
     public List<VariantView.Picture> shownPictures() {
         return pictures.stream()
-                .filter(picture -> picture.section() != Chart.Section.FILE)
+                .filter(picture -> picture.section() != Chart.Section.FILE && picture.hasMarks())
                 .toList();
     }
 

@@ -51,6 +51,10 @@ public record VariantView(
         SummaryPicture glance,
         Lesson lesson) {
 
+    /** By their names, which stored pages have, too. */
+    private static final List<String> OPEN_CHARTS =
+            List.of("latency", "latency-distribution", "staleness", "staleness-distribution");
+
     /** Whether a timeline has an element with this class. */
     public boolean shows(String mark) {
         return hasClass(timeline.overview(), mark) || hasClass(timeline.closeUp(), mark);
@@ -146,6 +150,10 @@ public record VariantView(
      */
     public record Picture(
             String name, String title, String caption, Chart.Section section, Figure figure) {
+        boolean hasMarks() {
+            return figure.heading().notice().isEmpty();
+        }
+
         /** The same chart with another figure. */
         Picture of(Figure other) {
             return new Picture(name, title, caption, section, other);
@@ -159,6 +167,22 @@ public record VariantView(
         public String svg(String place) {
             return Svg.render(figure, place + "-" + name);
         }
+    }
+
+    /** The charts that follow the story: those of latency and staleness that have something to show. */
+    public List<Picture> openCharts() {
+        return OPEN_CHARTS.stream()
+                .flatMap(name -> charts.stream().filter(chart -> chart.name().equals(name)))
+                .filter(Picture::hasMarks)
+                .toList();
+    }
+
+    /** The charts that open on request. */
+    public List<Picture> foldedCharts() {
+        return charts.stream()
+                .filter(chart -> chart.section() == Chart.Section.MORE || chart.section() == Chart.Section.CLOCKS)
+                .filter(chart -> chart.hasMarks() && !OPEN_CHARTS.contains(chart.name()))
+                .toList();
     }
 
     /** The charts of a section. */

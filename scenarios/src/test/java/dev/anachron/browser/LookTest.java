@@ -1,5 +1,6 @@
 package dev.anachron.browser;
 
+import dev.anachron.com.microsoft.playwright.options.BoundingBox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -68,13 +69,54 @@ class LookTest {
     }
 
     @Test
+    void aPageHasSixScreensAndThePictureIsInSightOfItsKnobs(Screen screen) {
+        try (Opened opened = screen.running(screen.pages().made("dethroned-leader"), "").ready()) {
+            opened.page().setViewportSize(1366, 768);
+            opened.until("document.documentElement.dataset.unrolled === 'true' && !!document.querySelector('.knob')");
+            BoundingBox picture = opened.page().locator(".answer .glance").boundingBox();
+            BoundingBox knobs = opened.page().locator(".knobs").boundingBox();
+
+            assertThat((Integer) opened.page().evaluate("document.scrollingElement.scrollHeight"))
+                    .isLessThanOrEqualTo(6 * 768);
+            assertThat(knobs.y + knobs.height - picture.y).isLessThanOrEqualTo(768);
+            assertThat(opened.in(1, "> .charts svg").count()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void aCardShowsItsVariantInPlaceOfTheOthers(Screen screen) {
+        try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
+            Locator picture = opened.page().locator(".answer .glance:visible");
+            Locator sections = opened.page().locator(".variant:visible");
+            assertThat(sections.getAttribute("id")).isEqualTo("variant-1");
+
+            opened.page().locator(".remedies a").last().click();
+            opened.settle();
+
+            assertThat(sections.getAttribute("id")).isEqualTo("variant-2");
+            assertThat(picture.textContent()).contains("This happens in ‘lease-drift’");
+            assertThat(opened.page().locator(".now b").textContent()).isEqualTo("lease-drift");
+            assertThat(opened.in(2, "summary:visible").allTextContents()).contains("Clocks and leases");
+
+            opened.page().evaluate("location.hash = '#variant-1'");
+            opened.settle();
+
+            assertThat(sections.getAttribute("id")).isEqualTo("variant-1");
+            assertThat(picture.textContent()).doesNotContain("lease-drift");
+            assertThat(opened.in(1, "summary:visible").allTextContents())
+                    .contains("Logs and state of each node")
+                    .doesNotContain("Clocks and leases");
+        }
+    }
+
+    @Test
     void onPaperThereIsTheStoryAndTheRestOnlyIfAskedFor(Screen screen) {
         try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
             assertThat(opened.in(1, ".still").isVisible()).isFalse();
             opened.page().emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
             assertThat(opened.in(1, ".player").isVisible()).isFalse();
             assertThat(opened.page().locator(".transport").isVisible()).isFalse();
-            assertThat(opened.page().locator(".glance .wide").isVisible()).isTrue();
+            assertThat(opened.page().locator(".answer .glance .wide").isVisible()).isTrue();
             assertThat(opened.in(1, ".why").isVisible()).isTrue();
             assertThat(opened.page().locator(".sheet").isVisible()).isTrue();
             assertThat(opened.page().locator("#comparison").isVisible()).isFalse();

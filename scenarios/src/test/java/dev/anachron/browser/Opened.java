@@ -118,17 +118,19 @@ final class Opened implements AutoCloseable {
         return page.locator("#variant-" + variant + " " + selector);
     }
 
-    /** A view of the player, brought on the screen and drawn. */
+    /** A view of the chosen variant, unfolded, brought on the screen and drawn. */
     Locator view(int variant, String name) {
         Locator view = in(variant, ".view[data-view=" + name + "]");
+        view.evaluate("view => { const panel = view.closest('details'); if (panel) panel.open = true; }");
         view.scrollIntoViewIfNeeded();
         settle();
         return view;
     }
 
-    /** All views have been on the screen once. */
+    /** All views of the chosen variant and of the comparison have been on the screen once. */
     void seeAll() {
-        for (Locator view : page.locator(".view").all()) {
+        page.evaluate("() => document.querySelectorAll('.player > details').forEach(one => one.open = true)");
+        for (Locator view : page.locator(":is(.chosen, #comparison) :not([hidden]) > .view").all()) {
             view.scrollIntoViewIfNeeded();
             settle();
         }

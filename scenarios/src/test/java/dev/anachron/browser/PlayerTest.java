@@ -266,6 +266,7 @@ class PlayerTest {
     @Test
     void aLegendListsTheMessagesThatOccur(Screen screen) {
         try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
+            opened.openAllDetails();
             assertThat(opened.page().locator("#legend dd").filter(visible()).allTextContents())
                     .contains("A message that was lost.")
                     .doesNotContain("A copy of a message, delivered once more.");

@@ -127,6 +127,9 @@ class WorkshopTest {
                                     + " area.value.slice(area.selectionStart, area.selectionEnd);"
                                     + " })()"))
                     .isEqualTo("heartbaet");
+            assertThat(opened.page().locator(".editor .numbers").textContent().lines())
+                    .hasSize(yaml.split("\n", -1).length)
+                    .startsWith("1", "2");
             text.fill(yaml.replace("answer reads?", "answer reads"));
             Locator notice = opened.page().locator(".problems li.notice");
             assertThat(notice.textContent()).contains("has no question mark");

@@ -7,19 +7,24 @@
   var GAP = 12;
   var SAMPLES = 160;
 
-  Anachron.view('clocks', function (box, film, stage) {
+  /**
+   * The parties with a wrong clock or a lease.
+   *
+   * @param {!Anachron.Film} film
+   */
+  function concerned(film) {
     var inside = Anachron.inside(film);
-    var parties = film.parties.map(function (unused, number) { return number; })
+    return film.parties.map(function (unused, number) { return number; })
       .filter(function (party) {
         return inside.clocks.has(party) || inside.leases[party].length > 0;
       });
-    if (parties.length === 0) {
-      var none = document.createElement('p');
-      none.className = 'note';
-      none.textContent = 'Every clock showed true time, and nobody relied on one.';
-      box.appendChild(none);
-      return { draw: function () {} };
-    }
+  }
+
+  Anachron.emptyViews['clocks'] = function (film) { return concerned(film).length === 0; };
+
+  Anachron.view('clocks', function (box, film, stage) {
+    var inside = Anachron.inside(film);
+    var parties = concerned(film);
     var table = readings();
     var picture = document.createElement('div');
     box.appendChild(picture);

@@ -75,7 +75,10 @@
     details.open = Boolean(experiment.original.editing);
     box.classList.toggle('editing', details.open);
     make(details, 'summary', '', 'Edit the scenario');
-    var area = make(details, 'textarea');
+    var lined = make(details, 'div', 'lined');
+    var numbers = make(lined, 'pre', 'numbers');
+    numbers.setAttribute('aria-hidden', 'true');
+    var area = make(lined, 'textarea');
     area.spellcheck = false;
     area.wrap = 'off';
     area.setAttribute('aria-label', 'The scenario, as YAML');
@@ -102,6 +105,11 @@
     var timer = null;
     var asked = 0;
 
+    function number() {
+      numbers.textContent = area.value.split('\n').map(function (unused, i) { return i + 1; }).join('\n');
+      numbers.scrollTop = area.scrollTop;
+    }
+
     function show(found) {
       problems.replaceChildren();
       found.forEach(function (problem) {
@@ -117,6 +125,7 @@
     }
 
     function compare() {
+      number();
       changes.replaceChildren();
       var lines = difference(experiment.original.yaml, area.value);
       changes.hidden = lines.length === 0;
@@ -127,17 +136,19 @@
     }
 
     function check() {
-      var number = ++asked;
+      var mine = ++asked;
       compare();
       var request = Object.assign({}, experiment.original, { yaml: area.value, variants: [] });
       Anachron.simulator.problems(request).then(function (found) {
-        if (number === asked) {
+        if (mine === asked) {
           show(found);
         }
       }, function () { /* a newer text took its place */ });
     }
 
+    area.addEventListener('scroll', function () { numbers.scrollTop = area.scrollTop; });
     area.addEventListener('input', function () {
+      number();
       clearTimeout(timer);
       timer = setTimeout(check, REST);
     });

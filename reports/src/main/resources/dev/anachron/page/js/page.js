@@ -1,5 +1,5 @@
 // Comfort only: the page says everything without it.
-var Anachron = { views: {} };
+var Anachron = { views: {}, emptyViews: {} };
 
 (function () {
   'use strict';
@@ -103,32 +103,61 @@ var Anachron = { views: {} };
     });
   }
 
-  /** The section being read is marked in the bar on top. */
-  function marks(signal) {
-    var links = Array.from(document.querySelectorAll('nav a'));
-    var mark = function () {
-      // All is measured before anything is changed, or the browser would lay out the page for each link.
-      var current = links.filter(function (link) {
-        var section = document.getElementById(link.hash.slice(1));
-        return section && section.getBoundingClientRect().top < 160;
-      }).pop() || links[0];
-      links.forEach(function (link) {
-        link.classList.remove('here');
-        link.removeAttribute('aria-current');
-      });
-      if (current) {
-        current.classList.add('here');
-        current.setAttribute('aria-current', 'true');
-      }
-    };
-    addEventListener('scroll', mark, { passive: true, signal: signal });
-    mark();
-    Anachron.atEnd(signal, function () {
-      links.forEach(function (link) {
-        link.classList.remove('here');
-        link.removeAttribute('aria-current');
-      });
+  /** The variant that is shown; empty if all are. */
+  var chosen = '';
+
+  /** Takes back what {@link Anachron.choose} did. */
+  function chooseNone() {
+    chosen = '';
+    document.querySelectorAll('.variant.chosen').forEach(function (one) { one.classList.remove('chosen'); });
+    document.querySelectorAll(':is(nav, .remedies) a').forEach(function (link) {
+      link.removeAttribute('aria-current');
     });
+    document.querySelectorAll('.answer .glance.copied').forEach(function (copy) { copy.remove(); });
+  }
+
+  /**
+   * Shows one variant in place of the others, with its picture on top.
+   *
+   * @param {string} anchor
+   */
+  Anachron.choose = function (anchor) {
+    var section = document.getElementById(anchor);
+    if (anchor === chosen || !section) {
+      return;
+    }
+    chooseNone();
+    chosen = anchor;
+    section.classList.add('chosen');
+    document.querySelectorAll(':is(nav, .remedies) a[href="#' + anchor + '"]').forEach(function (link) {
+      link.setAttribute('aria-current', 'true');
+    });
+    var first = document.querySelector('.answer .glance');
+    var own = section.querySelector('.pictured .glance');
+    if (first && own) {
+      var copy = own.cloneNode(true);
+      copy.classList.add('copied');
+      first.before(copy);
+    }
+  };
+
+  /**
+   * The variant that the address names, or else the one whose picture answers the question.
+   *
+   * @return {?Element}
+   */
+  Anachron.firstVariant = function () {
+    var variants = Array.from(document.querySelectorAll('.variant'));
+    return variants.find(function (one) { return '#' + one.id === location.hash; })
+      || document.querySelector('.variant.shown');
+  };
+
+  function oneAtATime(signal) {
+    var first = Anachron.firstVariant();
+    if (first) {
+      Anachron.choose(first.id);
+      Anachron.atEnd(signal, chooseNone);
+    }
   }
 
   /** Undoes something when the page is stopped. */
@@ -161,21 +190,41 @@ var Anachron = { views: {} };
 
   var landed = new AbortController();
 
-  /** A link within the page leads to its section, although drawings above it are still to come. */
+  /** Chooses a variant, and lets its story begin. */
+  function turnTo(anchor) {
+    var stage = Anachron.stage;
+    var film = stage && stage.films.find(function (one) { return one.anchor === anchor; });
+    Anachron.choose(anchor);
+    if (film && film.story.length > 0 && !Anachron.lesson.on) {
+      Anachron.openAtStory(stage, film);
+    } else if (film) {
+      stage.go(stage.at, { film: film, selection: null });
+    }
+  }
+
+  /** A link within the page leads to its section. A card only changes the picture above it, so the page stays. */
   function lands(signal) {
+    var go = function (target, stays) {
+      if (target.matches('.variant')) {
+        turnTo(target.id);
+      }
+      if (!stays) {
+        Anachron.land(target);
+      }
+    };
     document.addEventListener('click', function (event) {
       var link = event.target.closest('a[href^="#"]');
       var target = link && document.getElementById(link.hash.slice(1));
       if (target && !event.defaultPrevented) {
         event.preventDefault();
         history.pushState(null, '', link.hash);
-        var film = Anachron.stage && !Anachron.lesson.on && Anachron.stage.films.find(function (one) {
-          return one.anchor === target.id && one.tell;
-        });
-        if (film) {
-          film.tell(0, false);
-        }
-        Anachron.land(target);
+        go(target, link.closest('.remedies') !== null);
+      }
+    }, { signal: signal });
+    addEventListener('hashchange', function () {
+      var target = document.getElementById(location.hash.slice(1));
+      if (target && target.matches('.variant')) {
+        go(target, false);
       }
     }, { signal: signal });
   }
@@ -186,7 +235,7 @@ var Anachron = { views: {} };
     translates(signal);
     document.querySelectorAll('.variant').forEach(function (section) { lights(section, signal); });
     document.querySelectorAll('figure.wide').forEach(function (figure) { enlarges(figure, signal); });
-    marks(signal);
+    oneAtATime(signal);
     lands(signal);
   };
 }());

@@ -33,8 +33,8 @@
     var near = false;
     var classes = box.className;
     var paint = function () {
-      if (box.clientWidth === 0 || signal.aborted) {
-        return; // hidden, as on paper
+      if (signal.aborted || box.closest('details:not([open])') || box.clientWidth === 0) {
+        return; // folded, of another variant, or on paper
       }
       view = view || Anachron.views[box.dataset.view](box, film, stage);
       view.draw();
@@ -166,30 +166,48 @@
   }
 
   /**
-   * The variant that is being read is the one whose events are stepped through.
+   * The page shows the variant whose events are stepped through, without the panels that would be empty.
    *
    * @param {!Anachron.Stage} stage
    * @param {!AbortSignal} signal
    */
   function follow(stage, signal) {
-    var byHand = false;
-    ['wheel', 'touchmove', 'pointerdown', 'keydown'].forEach(function (type) {
-      addEventListener(type, function (event) {
-        byHand = event.type === 'keydown' ? event.key.indexOf('Page') === 0 : true;
-      }, { passive: true, signal: signal });
+    var seen = new Set();
+    var show = function () {
+      var film = stage.film;
+      Anachron.choose(film.anchor);
+      if (!seen.has(film)) {
+        seen.add(film);
+        document.querySelectorAll('#' + film.anchor + ' details > .view').forEach(function (box) {
+          var isEmpty = Anachron.emptyViews[box.dataset.view];
+          var panel = box.parentElement;
+          panel.hidden = Boolean(isEmpty && isEmpty(film));
+          Anachron.atEnd(signal, function () { panel.hidden = false; });
+        });
+      }
+    };
+    stage.on(show);
+    show();
+    document.querySelectorAll('[data-whole-run] > summary').forEach(function (summary) {
+      summary.addEventListener('click', function () {
+        if (!summary.parentElement.open) {
+          stage.show(0, stage.end);
+        }
+      }, { signal: signal });
     });
-    addEventListener('scroll', function () {
-      if (!byHand) {
-        return; // whoever brought it on the screen said what is chosen
-      }
-      var reading = stage.films.filter(function (film) {
-        var section = document.getElementById(film.anchor);
-        return section && section.getBoundingClientRect().top < innerHeight * 0.5;
-      }).pop();
-      if (reading && reading !== stage.film && !stage.playing) {
-        stage.go(stage.at, { film: reading, selection: null });
-      }
-    }, { passive: true, signal: signal });
+  }
+
+  /**
+   * A lesson is about the first variant with a story.
+   *
+   * @param {!Array<!Anachron.Film>} films
+   */
+  function firstFilm(films) {
+    var section = Anachron.firstVariant();
+    var asks = document.documentElement.dataset.lesson === 'true' || location.hash === '#predict';
+    return films.find(function (film) {
+      return asks ? film.story.length > 0 : section !== null && film.anchor === section.id;
+    }) || films[0];
   }
 
   /**
@@ -264,9 +282,9 @@
       open(stage);
     } else {
       Anachron.linked = Anachron.open(stage);
-      var first = films.find(function (film) { return film.story.length > 0; });
-      if (!Anachron.linked && first) {
-        Anachron.openAtStory(stage, first);
+      stage.film = Anachron.linked ? stage.film : firstFilm(films);
+      if (!Anachron.linked && stage.film.story.length > 0) {
+        Anachron.openAtStory(stage, stage.film);
       }
     }
     Anachron.lesson.begin(stage, signal);

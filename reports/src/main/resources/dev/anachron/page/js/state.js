@@ -36,10 +36,21 @@
     }
   }
 
+  /** @param {!Anachron.Film} film */
+  function withRoles(film) {
+    var fields = Anachron.inside(film).fields;
+    return film.parties.map(function (unused, number) { return number; })
+      .filter(function (number) { return fields[number].some(function (field) { return field.name === 'role'; }); });
+  }
+
+  Anachron.emptyViews['state'] = function (film) {
+    var inside = Anachron.inside(film);
+    return withRoles(film).length + inside.logs.size + inside.objects.size === 0;
+  };
+
   Anachron.view('state', function (box, film, stage) {
     var inside = Anachron.inside(film);
-    var nodes = film.parties.map(function (unused, number) { return number; })
-      .filter(function (number) { return inside.fields[number].some(function (field) { return field.name === 'role'; }); });
+    var nodes = withRoles(film);
     var cards = element('div', 'cards');
     box.appendChild(cards);
     var drawCards = nodes.map(card);

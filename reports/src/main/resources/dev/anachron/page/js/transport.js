@@ -191,6 +191,7 @@
    * @param {!Anachron.Film} film
    */
   Anachron.reveal = function (film) {
+    Anachron.choose(film.anchor);
     var section = document.getElementById(film.anchor);
     var player = section && section.querySelector('.tale, .player');
     if (player) {
