@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.picture.summary.PictureSubject;
+import dev.anachron.picture.summary.PictureCause;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict.Evidence;
@@ -236,6 +238,7 @@ public record VariantView(
                 : focus == null ? told : PrecedingAnswer.with(judged, focus, told);
         Recording recording =
                 FilmRecorder.record(judged, HighlightSelector.cues(judged, focus, why, scene));
+        PictureSubject plot = Focus.plot(judged, focus, told, subject, mark);
         return new VariantView(
                 VariantRow.of(judged, scene.anchor(), promise, mark),
                 story(judged),
@@ -252,7 +255,10 @@ public record VariantView(
                 judged.run().trace().hash(),
                 films.apply(recording.film()),
                 SummaryPicture.of(
-                        recording, Focus.plot(judged, focus, told, subject, mark), mark.wrong()),
+                        recording,
+                        plot,
+                        focus == null ? PictureCause.NONE : PictureCause.of(judged, focus.finding(), plot),
+                        mark.wrong()),
                 Lesson.of(
                         judged,
                         focus,

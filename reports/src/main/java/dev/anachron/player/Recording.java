@@ -27,4 +27,9 @@ public final class Recording {
     public HeldValues values(long word) {
         return words.source(word, HeldValues.class);
     }
+
+    /** The versions behind a number in {@link NodeStates.Holding#version()}. */
+    public HeldVersions versions(long word) {
+        return words.source(word, HeldVersions.class);
+    }
 }

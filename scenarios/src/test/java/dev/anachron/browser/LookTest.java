@@ -1,6 +1,6 @@
 package dev.anachron.browser;
 
-import dev.anachron.com.microsoft.playwright.options.BoundingBox;
+import com.microsoft.playwright.options.BoundingBox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 

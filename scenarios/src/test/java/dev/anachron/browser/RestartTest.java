@@ -57,6 +57,7 @@ class RestartTest {
                 () => {
                   const body = document.body.cloneNode(true);
                   body.querySelectorAll('.workshop').forEach(panel => panel.remove());
+                  body.querySelectorAll('details').forEach(panel => panel.removeAttribute('open'));
                   return body.outerHTML.replace(/ (style|class)=""/g, '');
                 }"""));
     }

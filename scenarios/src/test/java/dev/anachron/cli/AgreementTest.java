@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No page contradicts itself. {@link EveryScenarioTest} has the pages of the whole catalogue and looks at them, too; here
+ * No page contradicts itself, and all texts in its pictures can be read. {@link EveryScenarioTest} has the pages of the whole catalogue and looks at them, too; here
  * {@code -Danachron.only=chaos,pbs} chooses some.
  */
 class AgreementTest {
@@ -57,6 +57,17 @@ class AgreementTest {
                                 + " 76");
     }
 
+    @Test
+    void textsThatOverlapOrAreCutAreNoticed() {
+        String svg = """
+                <svg viewBox="0 0 200 60"><text class="b" x="10" y="20">has 8</text>
+                <text class="b halo" text-anchor="middle" x="70" y="24">yes, token 9</text>
+                <text font-size="14" x="170" y="50">a long name</text><text class="m" x="0" y="50">loss of…</text></svg>""";
+
+        assertThat(LabelJudge.problems("p", svg))
+                .containsExactly("p: overlap: has 8 / yes, token 9", "p: cut: a long name", "p: cut: loss of…");
+    }
+
     /** A question must have its answer, and end after the violation. */
     @Test
     void aQuestionThatEndsTooEarlyIsNoticed() throws Exception {
@@ -78,6 +89,7 @@ class AgreementTest {
         for (String name : scenarios) {
             PageView page = page(name, folder);
             problems.addAll(Agreement.problems(page));
+            problems.addAll(LabelJudge.problems(page));
             page.variants().forEach(variant -> asked(name, variant, problems));
             Scenario scenario = ScenarioLoader.load(new Library().find(name), Overrides.NONE)
                     .scenario();

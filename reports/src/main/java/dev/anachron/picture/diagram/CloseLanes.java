@@ -20,7 +20,7 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
 
     private static final double BAR = 18;
     private static final int LABEL_AT_MOST = 16;
-    private static final double LETTER = 6.6;
+    
 
     /** The position of an operation's bar. */
     private record Place(double from, double to, double y) {}
@@ -30,8 +30,7 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
         drawArrow(places, top);
         double y = top;
         for (Map.Entry<NodeId, List<Operation>> lane : lanes.entrySet()) {
-            canvas.text(
-                    "lane-name",
+            canvas.text(Lettering.LANE,
                     "end",
                     OperationTimeline.LEFT - 10,
                     y + 45,
@@ -56,8 +55,7 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
     }
 
     private void drawLane(List<Operation> operations, Map<Integer, Place> places) {
-        double free = 0;
-        for (Operation operation : operations) {
+                for (Operation operation : operations) {
             Place place = Objects.requireNonNull(places.get(operation.id()));
             drawBar(operation, place);
             String label = highlights.labels().get(operation.id());
@@ -65,17 +63,12 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
                 drawCall(operation, place, label);
             }
             String value = value(operation);
-            double middle = (place.from() + place.to()) / 2;
-            double half = value.length() * LETTER / 2;
-            if (middle - half > free) {
-                canvas.text(
-                        "value " + BarStyle.of(operation, highlights).cssClass(),
-                        "middle",
-                        middle,
-                        place.y() + BAR / 2 + 13,
-                        value);
-                free = middle + half + 3;
-            }
+            canvas.text(
+                    Lettering.VALUE.and(BarStyle.of(operation, highlights).cssClass()),
+                    "middle",
+                    (place.from() + place.to()) / 2,
+                    place.y() + BAR / 2 + 13,
+                    value);
         }
     }
 
@@ -103,8 +96,8 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
                 "pointer " + style,
                 "M" + number(x) + " " + number(y) + "l-5 -8h10z",
                 title(operation));
-        boolean room = x < OperationTimeline.RIGHT - 8 - LETTER * label.length();
-        canvas.text("call " + style, room ? "start" : "end", room ? x + 9 : x - 9, y - 2, label);
+        boolean room = x < OperationTimeline.RIGHT - 8 - Lettering.CALL.width(label);
+        canvas.label(Lettering.CALL.and(style), room ? "start" : "end", room ? x + 9 : x - 9, y - 2, Label.Reach.NEARBY, label);
     }
 
     /**
@@ -123,7 +116,7 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
         Place earlier = places.get(arrow.earlier());
         if (earlier == null) {
             String label = highlights.labels().getOrDefault(arrow.earlier(), "");
-            canvas.text("call missed", "start", scale.left() + 4, top + 6, "◀ before: " + label);
+            canvas.text(Lettering.CALL.and("missed"), "start", scale.left() + 4, top + 6, "◀ before: " + label);
             return;
         }
         // The arrow connects the edges of the bars, so that the values stay legible.
@@ -145,12 +138,13 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
         if (operation.value() instanceof Value.Grant grant) {
             return "token " + grant.token();
         }
-        return operation.ok() ? shortened(operation.value().text()) : "?";
+        return operation.ok() ? shortened(operation.value()) : "?";
     }
 
-    /** The value of a set, which may have hundreds of items. The title has all of them. */
-    private static String shortened(String text) {
-        return text.length() <= LABEL_AT_MOST ? text : text.substring(0, LABEL_AT_MOST - 1) + "…";
+    /** A set may have hundreds of items. The title has all of them. */
+    private static String shortened(Value value) {
+        int items = Value.items(value).size();
+        return value.text().length() <= LABEL_AT_MOST ? value.text() : items > 1 ? items + " items" : "";
     }
 
     private static String title(Operation operation) {

@@ -1,29 +1,26 @@
 package dev.anachron.picture.diagram;
 
+import dev.anachron.spi.Spelling;
 import dev.anachron.engine.Run.FaultReport;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Places the names of fault windows in rows without overlaps. Long names are cut. If
+ * Places the names of fault windows in rows without overlaps. If
  * {@value #MOST_ROWS} rows are not enough, a window has no name.
  */
 record FaultRows(List<Placed> placed) {
     private static final int MOST_ROWS = 10;
 
-    /** The length that a name may have even if its window is narrower. */
-    private static final int SHORT = 46;
-
-    /** The approximate width of a letter in a fault's name. */
-    private static final double LETTER = 7;
+    
 
     private static final double INSET = 6;
 
     /**
      * The position of a fault's window and name.
      *
-     * @param label the name, possibly cut; empty if there is no space
+     * @param label the name; empty if there is no space
      * @param labelX its beginning
      */
     record Placed(FaultReport fault, int row, String label, double labelX) {}
@@ -43,9 +40,10 @@ record FaultRows(List<Placed> placed) {
                 continue;
             }
             double from = scale.x(fault.atNanos());
-            double window = scale.x(fault.untilNanos()) - from;
-            String label = cut(fault.what(), Math.max(SHORT, (int) ((window - INSET) / LETTER)));
-            double width = LETTER * label.length();
+            String label = Lettering.FAULT.width(fault.what()) <= scale.right() - scale.left()
+                    ? fault.what()
+                    : Spelling.of(fault.type());
+            double width = Lettering.FAULT.width(label);
             double labelX = Math.max(scale.left(), Math.min(from + INSET, scale.right() - width));
             double to = Math.max(scale.x(fault.untilNanos()), labelX + width + INSET);
             int row = freeRow(taken, Math.min(from, labelX), to);
@@ -67,9 +65,6 @@ record FaultRows(List<Placed> placed) {
         return MOST_ROWS;
     }
 
-    private static String cut(String name, int longest) {
-        return name.length() <= longest ? name : name.substring(0, longest - 1).strip() + "…";
-    }
 
     /** How many rows there are. */
     int count() {

@@ -27,7 +27,7 @@ public final class OperationTimeline {
 
     private static final double FAULT_ROW = 18;
     private static final double LEADER_ROW = 20;
-    private static final double LETTER = 6.2;
+    
     private static final double GAP = 10;
     private static final double AXIS = 26;
     private static final int LANES_AT_MOST = 12;
@@ -121,7 +121,7 @@ public final class OperationTimeline {
         double bottom = lanesTop + lanes.size() * laneHeight;
         canvas.open("timeline", WIDTH, bottom + AXIS, label(near));
         if (more > 0) {
-            canvas.text("tick", "end", LEFT - 10, bottom + 19, "+ " + more + " clients");
+            canvas.text(Lettering.TICK, "end", LEFT - 10, bottom + 19, "+ " + more + " clients");
         }
         drawFaults(bottom);
         drawAxis(top, bottom);
@@ -169,7 +169,7 @@ public final class OperationTimeline {
                     "fault",
                     new SvgCanvas.Box(x, y, width, bottom - y),
                     fault.what() + ", " + span);
-            canvas.text("fault-label", "start", placed.labelX(), y + 13, placed.label());
+            canvas.text(Lettering.FAULT, "start", placed.labelX(), y + 13, placed.label());
         }
     }
 
@@ -183,7 +183,7 @@ public final class OperationTimeline {
                     .append(SvgCanvas.number(top))
                     .append('V')
                     .append(SvgCanvas.number(bottom + 4));
-            canvas.text("tick", "middle", x, bottom + 19, scale.label(tick));
+            canvas.text(Lettering.TICK, "middle", x, bottom + 19, scale.label(tick));
         }
         canvas.path("grid", lines, "");
     }
@@ -192,8 +192,7 @@ public final class OperationTimeline {
         for (int row = 0; row < leading.size(); row++) {
             String name = leading.get(row).name();
             boolean room = fits(name + " leads", LEFT - 10);
-            canvas.text(
-                    "lane-name",
+            canvas.text(Lettering.LANE,
                     "end",
                     LEFT - 10,
                     top + row * LEADER_ROW + 14,
@@ -211,7 +210,7 @@ public final class OperationTimeline {
                             + leader.span().text());
             drawOutvoted(leader, y);
             if (fits(text, width)) {
-                canvas.text("reign-label", "start", x + 4, y + 14, text);
+                canvas.text(Lettering.REIGN, "start", x + 4, y + 14, text);
             }
         }
     }
@@ -220,7 +219,7 @@ public final class OperationTimeline {
     private void drawHolds(double top) {
         for (int row = 0; row < locks.size(); row++) {
             double y = top + row * LEADER_ROW + 14;
-            canvas.text("lane-name", "end", LEFT - 10, y, locks.get(row));
+            canvas.text(Lettering.LANE, "end", LEFT - 10, y, locks.get(row));
         }
         for (HoldSpan hold : holds) {
             double y = top + locks.indexOf(hold.lock()) * LEADER_ROW;
@@ -231,13 +230,13 @@ public final class OperationTimeline {
             String full = name + ", token " + hold.token();
             String label = fits(full, width) ? full : name;
             if (fits(label, width)) {
-                canvas.text("reign-label", "start", x + 4, y + 14, label);
+                canvas.text(Lettering.REIGN, "start", x + 4, y + 14, label);
             }
         }
     }
 
     private static boolean fits(String label, double width) {
-        return label.length() * LETTER + 6 < width;
+        return Lettering.LANE.width(label) + 6 < width;
     }
 
     /**
@@ -257,7 +256,7 @@ public final class OperationTimeline {
                         + " and did not know it until "
                         + TimeSpan.seconds(leader.span().toNanos()));
         if (width > 150) {
-            canvas.text("reign-label unaware", "start", x + 6, y + 14, "believes it leads");
+            canvas.text(Lettering.REIGN.and("unaware"), "start", x + 6, y + 14, "believes it leads");
         }
     }
 }

@@ -1,14 +1,14 @@
 package dev.anachron.picture.diagram;
 
+import java.util.List;
 import dev.anachron.base.Digits;
 
 /**
  * Writes SVG elements with short coordinates. The page's style sheet defines their styles by class.
  */
 public final class SvgCanvas {
-    private static final double GAP = 8;
-
     private final StringBuilder out = new StringBuilder();
+    private LabelLayout layout = new LabelLayout(0, 0);
 
     /**
      * Begins a picture.
@@ -16,6 +16,7 @@ public final class SvgCanvas {
      * @param label the text for screen readers
      */
     public void open(String cssClass, double width, double height, String label) {
+        layout = new LabelLayout(width, height);
         out.append("<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" class=\"")
                 .append(cssClass)
                 .append("\" viewBox=\"0 0 ")
@@ -27,7 +28,9 @@ public final class SvgCanvas {
                 .append("\">");
     }
 
+    /** Places the texts above all shapes, and ends the picture. */
     public String close() {
+        layout.placed().forEach(this::write);
         return out.append("</svg>").toString();
     }
 
@@ -64,36 +67,52 @@ public final class SvgCanvas {
     }
 
     /** Adds a text with this alignment ({@code start}, {@code middle}, {@code end}) at x. */
-    public void text(String cssClass, String anchor, double x, double y, String text) {
-        if (text.isEmpty()) {
-            return;
-        }
-        out.append("<text class=\"").append(cssClass).append('"');
-        if (!anchor.equals("start")) {
-            out.append(" text-anchor=\"").append(anchor).append('"');
-        }
-        attribute("x", x);
-        attribute("y", y);
-        out.append('>').append(escape(text)).append("</text>");
+    public void text(Lettering lettering, String anchor, double x, double y, String text) {
+        label(lettering, anchor, x, y, Label.Reach.NONE, text);
+    }
+
+    /** Adds a text that may move, with shorter wordings for want of room. */
+    public void label(
+            Lettering lettering, String anchor, double x, double y, Label.Reach reach, String... wordings) {
+        layout.add(new Label(lettering, anchor, x, y, List.of(wordings), reach, Label.Rest.NONE));
     }
 
     /** Text that goes on in another style, wherever its first part ends in the reader's font. */
-    public void text(
-            String cssClass, double x, double y, String text, String restClass, String rest) {
-        if (text.isEmpty() || rest.isEmpty()) {
-            text(text.isEmpty() ? restClass : cssClass, "start", x, y, text + rest);
-            return;
+    public void text(Lettering lettering, double x, double y, String text, Lettering other, String rest) {
+        if (text.isEmpty()) {
+            text(other, "start", x, y, rest);
+        } else {
+            layout.add(new Label(lettering, "start", x, y, List.of(text), Label.Reach.NONE, new Label.Rest(other, rest)));
         }
-        out.append("<text class=\"").append(cssClass).append('"');
-        attribute("x", x);
-        attribute("y", y);
-        out.append('>')
-                .append(escape(text))
-                .append("<tspan class=\"")
-                .append(restClass)
-                .append('"');
-        attribute("dx", GAP);
-        out.append('>').append(escape(rest)).append("</tspan></text>");
+    }
+
+    /** A straight line, which texts avoid, most of all a decisive one. */
+    public void line(String cssClass, double x, double y, double endX, double endY, boolean decisive) {
+        path(cssClass, "M" + number(x) + " " + number(y) + "L" + number(endX) + " " + number(endY), "");
+        layout.keepClear(x, y, endX, endY, decisive);
+    }
+
+    /** A rectangle with a text of its own, which other texts avoid. */
+    public void box(String cssClass, Box box, String title) {
+        rect(cssClass, box, title);
+        layout.keepClear(box);
+    }
+
+    private void write(LabelLayout.Placed placed) {
+        Label label = placed.label();
+        out.append("<text class=\"").append(label.lettering().cssClass()).append('"');
+        if (!label.anchor().equals("start")) {
+            out.append(" text-anchor=\"").append(label.anchor()).append('"');
+        }
+        attribute("x", placed.x());
+        attribute("y", placed.y());
+        out.append('>').append(escape(placed.words()));
+        if (!label.rest().words().isEmpty()) {
+            out.append("<tspan class=\"").append(label.rest().lettering().cssClass()).append('"');
+            attribute("dx", Label.GAP);
+            out.append('>').append(escape(label.rest().words())).append("</tspan>");
+        }
+        out.append("</text>");
     }
 
     private void title(String title) {

@@ -25,7 +25,7 @@ record WholeLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
     }
 
     private void drawLane(NodeId client, List<Operation> operations, double top) {
-        canvas.text("lane-name", "end", OperationTimeline.LEFT - 10, top + 36, client.name());
+        canvas.text(Lettering.LANE, "end", OperationTimeline.LEFT - 10, top + 36, client.name());
         Map<BarStyle, StringBuilder> paths = new EnumMap<>(BarStyle.class);
         for (Operation operation : operations) {
             StringBuilder path = paths.computeIfAbsent(
@@ -63,7 +63,7 @@ record WholeLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
                 "pointer " + style,
                 "M" + number(x) + " " + number(y) + "l-4.5 -8h9z",
                 operation.text());
-        boolean room = x < OperationTimeline.RIGHT - 8 - 6.4 * label.length();
-        canvas.text("call " + style, room ? "start" : "end", room ? x + 8 : x - 8, y - 1, label);
+        boolean room = x < OperationTimeline.RIGHT - 8 - Lettering.CALL.width(label);
+        canvas.label(Lettering.CALL.and(style), room ? "start" : "end", room ? x + 8 : x - 8, y - 1, Label.Reach.NEARBY, label);
     }
 }

@@ -65,7 +65,7 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
     /** The answer to a read. */
     static String found(DrawnOperation call) {
         boolean none = call.result().isEmpty() || call.operation().value().equals(Value.NIL);
-        return none ? "nothing" : brief(call.result());
+        return none ? "nothing" : brief(List.of(call.operation().value()), call.result());
     }
 
     /** The start of an operation. */
@@ -182,6 +182,16 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
                 .map(one -> String.join(" and ", one.getValue()) + " both become " + one.getKey())
                 .findFirst()
                 .orElse("");
+    }
+
+    /** The text of some values if it is short, or else their number. */
+    static String brief(List<Value> values, String text) {
+        if (text.length() <= LONGEST_VALUE) {
+            return text;
+        }
+        int siblings = values.get(0) instanceof Value.Siblings several ? several.values().size() : values.size();
+        int items = Value.items(values.get(0)).size();
+        return siblings > 1 ? siblings + " values" : items > 1 ? items + " items" : "a long value";
     }
 
     static String brief(String value) {

@@ -1,5 +1,6 @@
 package dev.anachron.picture.summary;
 
+import dev.anachron.spi.Spelling;
 import dev.anachron.base.SimTime;
 import dev.anachron.player.Film;
 import dev.anachron.trace.FaultType;
@@ -9,6 +10,8 @@ import java.util.stream.Collectors;
 
 /** Short names of faults for pictures. */
 final class FaultLabels {
+    private static final int LONGEST_NAME = 44;
+
     private FaultLabels() {}
 
     /** Whether the fault stops a party. */
@@ -28,8 +31,21 @@ final class FaultLabels {
             case PARTITION -> link(film, fault).orElse("network cut");
             case DELAY, SLOWNESS -> "slow network";
             case DISK -> "disk fault";
-            default -> Captions.brief(fault.what(), 30);
+            case LOSS -> or(fault, "messages lost");
+            case HOLD -> or(fault, "messages held");
+            case REORDERING -> or(fault, "messages reordered");
+            case DUPLICATION -> or(fault, "messages duplicated");
+            case CORRUPTION -> or(fault, "messages altered");
+            case BANDWIDTH -> or(fault, "little bandwidth");
+            case CLOCK -> or(fault, "wrong clock");
+            case BYZANTINE -> or(fault, "traitors");
+            default -> or(fault, Spelling.of(fault.type()).replace('-', ' '));
         };
+    }
+
+    /** The fault's own description if it is short. */
+    private static String or(Film.Fault fault, String shorter) {
+        return fault.what().length() <= LONGEST_NAME ? fault.what() : shorter;
     }
 
     private static String stopped(Film film, Film.Fault fault) {

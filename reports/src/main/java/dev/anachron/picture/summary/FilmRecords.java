@@ -1,5 +1,7 @@
 package dev.anachron.picture.summary;
 
+import dev.anachron.base.Digits;
+import dev.anachron.base.Version;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -27,6 +29,7 @@ final class FilmRecords {
 
     private final Recording recording;
     private final Film film;
+    private final PictureCause cause;
     private final List<DrawnOperation> calls;
     private final List<DrawnMessage> messages;
 
@@ -137,13 +140,25 @@ final class FilmRecords {
     }
 
     /** The values that a node had for some time, and their text. */
-    record Held(long fromNanos, long toNanos, HeldValues values, String value) {}
+    record Held(long fromNanos, long toNanos, HeldValues values, String value, Version version) {}
 
-    FilmRecords(Recording recording) {
+    FilmRecords(Recording recording, PictureCause cause) {
+        this.cause = cause;
         this.recording = recording;
         this.film = recording.film();
         this.calls = calls(film, recording.history());
         this.messages = messages(film);
+    }
+
+    PictureCause cause() {
+        return cause;
+    }
+
+    /** {@code ", timestamp 357,936"} if the numbers of versions are the cause; otherwise empty. */
+    String numbered(Version version) {
+        return cause instanceof PictureCause.Versions versions && !version.equals(Version.NONE)
+                ? ", " + versions.word() + " " + Digits.grouped(version.position())
+                : "";
     }
 
     Film film() {
@@ -257,7 +272,8 @@ final class FilmRecords {
                         Math.max(since, fromNanos),
                         Math.min(until, toNanos),
                         recording.values(word),
-                        film.words().get((int) word)));
+                        film.words().get((int) word),
+ recording.versions(holding.version().get(row)).newest()));
             }
         }
         return held;

@@ -226,7 +226,7 @@ record KeyEvents(
                 .flatMap(one -> item(one.command()).stream())
                 .findFirst()
                 .map(item -> (held.values().has(item) ? "" : "no ") + item.text())
-                .orElse(held.value());
+                .orElse(Captions.brief(held.values().values(), held.value()));
     }
 
     private static Optional<Value> item(Command command) {

@@ -1,5 +1,6 @@
 package dev.anachron.picture.summary;
 
+import java.util.function.Predicate;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
 import dev.anachron.player.NodeStates;
@@ -30,8 +31,8 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
 
     private static final double CLOSE = 0.88;
 
-    static Lanes of(FilmRecords records, KeyEvents keyEvents, double top, double widest) {
-        List<Integer> parties = parties(records, keyEvents);
+    static Lanes of(FilmRecords records, KeyEvents keyEvents, Predicate<Integer> shown, double top, double widest) {
+        List<Integer> parties = parties(records, keyEvents).stream().filter(shown).toList();
         double step = parties.size() > MANY ? widest * CLOSE : widest;
         Set<Integer> beyond = beyond(records, keyEvents, parties);
         List<Integer> near =

@@ -1,5 +1,9 @@
 package dev.anachron.picture.summary;
 
+import dev.anachron.picture.diagram.Label;
+import java.util.TreeSet;
+import java.util.Set;
+import dev.anachron.picture.diagram.Lettering;
 import dev.anachron.base.Command;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.render.TextWidth;
@@ -13,8 +17,7 @@ import java.util.Optional;
 
 /** Draws the messages of the story. */
 final class MessageArrows {
-    private static final double FONT = 13;
-    private static final double BIG = 15;
+    
     private static final double HEAD = 9;
 
     /** More messages between nodes would be unreadable. */
@@ -25,11 +28,11 @@ final class MessageArrows {
     private final SvgCanvas canvas;
     private final BrokenTimeAxis axis;
     private final Lanes lanes;
-    private final double half;
+    private final StateBars bars;
     private final boolean narrow;
     private final ValuePropagation news;
     private final String missed;
-    private final List<Runnable> labels = new ArrayList<>();
+    private final Set<Integer> parties = new TreeSet<>();
 
     MessageArrows(
             FilmRecords records,
@@ -37,14 +40,14 @@ final class MessageArrows {
             SvgCanvas canvas,
             BrokenTimeAxis axis,
             Lanes lanes,
-            double half,
+            StateBars bars,
             boolean narrow) {
         this.records = records;
         this.keyEvents = keyEvents;
         this.canvas = canvas;
         this.axis = axis;
         this.lanes = lanes;
-        this.half = half;
+        this.bars = bars;
         this.narrow = narrow;
         this.news = new ValuePropagation(records, keyEvents.key());
         this.missed = keyEvents.missed().map(ValuePropagation::value).orElse("");
@@ -95,9 +98,9 @@ final class MessageArrows {
         return value.equals(missed) || keyEvents.carriers().contains(message) ? value : "";
     }
 
-    /** Draws the texts above all lines. */
-    void drawLabels() {
-        labels.forEach(Runnable::run);
+    /** The senders and receivers of the messages that it has drawn. */
+    Set<Integer> parties() {
+        return parties;
     }
 
     /** Whether it is the request of the client, or the answer to it. */
@@ -161,21 +164,23 @@ final class MessageArrows {
         int begin = axis.panel(message.sentNanos());
         double down = Math.signum(lanes.of(message.to()) - lanes.of(message.from()));
         double x = axis.x(begin, message.sentNanos());
-        double y = lanes.of(message.from()) + down * edge(message.from());
-        double endY = lanes.of(message.to()) - down * edge(message.to());
+        double y = lanes.of(message.from()) + down * bars.edge(message.from(), x);
+        double endY = lanes.of(message.to());
+        parties.add(message.from());
+        parties.add(message.to());
         if (message.lost()) {
             boolean cut = lanes.crosses(message.from(), message.to());
             double stop = cut ? lanes.cutY() - down * 5 : (y + endY) / 2;
             double stopX = x + Math.min(24, Math.abs(stop - y) * 0.4);
-            line(call.isPresent() ? "letter" : "letter thin", x, y, stopX, stop);
-            labels.add(() -> cross(stopX, stop));
+            canvas.line(call.isPresent() ? "letter" : "letter thin", x, y, stopX, stop, false);
+            cross(stopX, stop);
             return;
         }
         if (message.fate() == FilmRecords.Fate.UNDER_WAY) { // whether it came is not known
             double stop = (y + endY) / 2;
             double stopX = x + Math.min(60, Math.abs(stop - y));
-            line(call.isPresent() ? "letter" : "letter thin", x, y, stopX, stop);
-            call.ifPresent(one -> labels.add(() -> label(one, message, false, x, y, stopX, stop)));
+            canvas.line(call.isPresent() ? "letter" : "letter thin", x, y, stopX, stop, false);
+            call.ifPresent(one -> label(one, message, false, x, y, stopX, stop));
             return;
         }
         int end = axis.panel(message.endedNanos());
@@ -195,21 +200,24 @@ final class MessageArrows {
         if (end < 0 && next < 0) {
             double share = (endX - x) / Math.max(1, endX - x + axis.width());
             endY = y + (endY - y) * share;
+        } else {
+            endY -= down * bars.edge(message.to(), endX);
         }
         String style = wrong ? "letter wrong" : call.isPresent() ? "letter" : "letter thin";
-        line(style, x, y, endX, endY);
+        canvas.line(style, x, y, endX, endY, wrong);
         if (end >= 0 || next >= 0) {
             head(wrong ? "head wrong" : "head", x, y, endX, endY);
         }
         double toY = endY;
-        call.ifPresent(one -> labels.add(() -> label(one, message, wrong, x, y, endX, toY)));
+        call.ifPresent(one -> label(one, message, wrong, x, y, endX, toY));
         if (!brought.isEmpty() && call.isEmpty() && (end >= 0 || next >= 0)) {
-            labels.add(() -> canvas.text(
-                    "b halo",
+            canvas.label(
+                    Lettering.BOLD.and("halo"),
                     "middle",
                     (x + endX) / 2,
                     (y + toY) / 2 + 4.5,
-                    Captions.brief(brought)));
+                    Label.Reach.NEARBY,
+                    Captions.brief(brought));
         }
     }
 
@@ -221,13 +229,6 @@ final class MessageArrows {
                 && keyEvents.subject().kind().ofRequest();
     }
 
-    private double edge(int party) {
-        boolean bar = !records.isClient(party)
-                || !records.film().tenures().isEmpty()
-                || keyEvents.calls().stream()
-                        .anyMatch(one -> one.client() == party && one.isTransaction());
-        return bar ? half : 0;
-    }
 
     private void label(
             DrawnOperation call,
@@ -244,29 +245,20 @@ final class MessageArrows {
                 ? keyEvents.missed().map(DrawnOperation::argument).orElse("")
                 : words(call, message);
         boolean numbered = message.from() == call.client() ? !call.locks() : call.locks();
-        String text = numbered && !bare.isEmpty() ? bare + token : bare;
-        double width = TextWidth.bold(text, FONT);
-        boolean fits = Math.abs(endX - x) + 24 > width * 0.6;
-        if (text.isEmpty() || (narrow && !wrong) || (!fits && !wrong)) {
+        boolean asks = message.from() == call.client();
+        String version = asks && !call.read() ? records.numbered(call.operation().version()) : "";
+        if (bare.isEmpty() || (narrow && !wrong)) {
             return;
         }
-        // The question is on the left of its line, the answer on the right: they never meet.
-        boolean asks = message.from() == call.client();
-        boolean above = asks ? endY > y : endY < y; // whether the client is above the node
-        double middleX = (x + endX) / 2;
-        double middleY = (y + endY) / 2 + 4.5;
-        if (wrong) {
-            double edge = axis.left().get(axis.left().size() - 1) + axis.width();
-            double half = TextWidth.bold(text, BIG) / 2;
-            canvas.text("big w halo", "middle", Math.min(middleX, edge - half), middleY, text);
-        } else {
-            int panel = Math.max(0, axis.panel(message.sentNanos()));
-            double left = axis.left().get(panel);
-            double at = asks
-                    ? Math.max(middleX - 5, left + width)
-                    : Math.min(middleX + 5, left + axis.width() - width);
-            canvas.text("b halo", asks ? "end" : "start", at, middleY + (above ? 4 : -3), text);
-        }
+        double left = axis.left().get(Math.max(0, axis.panel(message.sentNanos())));
+        canvas.label(
+                wrong ? Lettering.BIG.and("w halo") : Lettering.BOLD.and("halo"),
+                "middle",
+                (x + endX) / 2,
+                (y + endY) / 2 + 4.5,
+                Label.Reach.nearby(left, Math.max(endX, left + axis.width())),
+                bare + (numbered ? token : "") + version,
+                bare);
     }
 
     private static String words(DrawnOperation call, DrawnMessage message) {
@@ -294,13 +286,6 @@ final class MessageArrows {
         return call.read() ? Captions.found(call) : sum ? "done: " + call.result() : "done";
     }
 
-    private void line(String style, double x, double y, double endX, double endY) {
-        canvas.path(
-                style,
-                "M" + SvgCanvas.number(x) + " " + SvgCanvas.number(y) + "L" + SvgCanvas.number(endX)
-                        + " " + SvgCanvas.number(endY),
-                "");
-    }
 
     private void cross(double x, double y) {
         String at = SvgCanvas.number(x - 4) + " " + SvgCanvas.number(y - 4);

@@ -1,5 +1,7 @@
 package dev.anachron.picture.summary;
 
+import dev.anachron.picture.diagram.Label;
+import dev.anachron.picture.diagram.Lettering;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.render.TextWidth;
@@ -10,7 +12,8 @@ import java.util.List;
 
 /** Draws on an axis that has the whole run. */
 record Ruler(SvgCanvas canvas, Film film, double left, double right) {
-    private static final double FONT = 13;
+    /** The greatest distance of a name from its fault. */
+    private static final double NAME_REACH = 160;
     private static final double TAPE = 18;
 
     /** Marks closer than this are drawn as one. */
@@ -34,18 +37,16 @@ record Ruler(SvgCanvas canvas, Film film, double left, double right) {
 
     /** Draws faults above everything else, with as many names as there is space for. */
     void drawFaults(List<Film.Fault> faults) {
-        double free = left;
         for (Film.Fault fault : faults) {
             drawTape(fault, TAPE);
-            String label = FaultLabels.text(film, fault);
-            double half = TextWidth.bold(label, FONT) / 2;
-            double middle = Math.min(
-                    Math.max((x(fault.atNanos()) + x(fault.untilNanos())) / 2, free + half),
-                    right - half);
-            if (middle - half >= free - 0.1) {
-                canvas.text("b", "middle", middle, 10, label);
-                free = middle + half + FONT;
-            }
+            canvas.label(
+                    Lettering.BOLD,
+                    "middle",
+                    (x(fault.atNanos()) + x(fault.untilNanos())) / 2,
+                    10.5,
+                    Label.Reach.sideways(NAME_REACH),
+                    FaultLabels.text(film, fault),
+                    FaultLabels.name(film, fault));
         }
     }
 
@@ -87,7 +88,7 @@ record Ruler(SvgCanvas canvas, Film film, double left, double right) {
                     ? "0"
                     : last || at < SimTime.SECOND ? FaultLabels.span(at) : FaultLabels.seconds(at);
             String anchor = at == 0 ? "start" : x(at) > right - 20 ? "end" : "middle";
-            canvas.text("m", anchor, x(at), y, time);
+            canvas.text(Lettering.MUTED, anchor, x(at), y, time);
         }
     }
 }

@@ -1,5 +1,9 @@
 package dev.anachron.picture.summary;
 
+import dev.anachron.picture.diagram.Label;
+import dev.anachron.base.Digits;
+import java.util.Collections;
+import dev.anachron.picture.diagram.Lettering;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.render.TextWidth;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
@@ -21,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The whole run with a line for each party: when clients got answers, who led, and what was broken.
  */
 final class RunOverview {
-    private static final double FONT = 13;
+    
     private static final double TAPE = 18;
     private static final int CLIENTS_AT_MOST = 3;
     private static final int NODES_AT_MOST = 7;
@@ -105,6 +109,9 @@ final class RunOverview {
     /** Leaders and nodes that were stopped come first if there are too many. */
     private List<Integer> nodes() {
         Set<Integer> told = new LinkedHashSet<>();
+        if (records.cause() instanceof PictureCause.Queue queue) {
+            told.add(records.party(queue.node()));
+        }
         if (legible()) {
             records.film().reigns().forEach(one -> told.add(one.party()));
         }
@@ -192,16 +199,18 @@ final class RunOverview {
         ruler.drawFaults(others());
         y.forEach((party, at) -> {
             ruler.drawLine(at);
-            canvas.text("big", "start", 0, at + 4.5, records.name(party));
+            canvas.text(Lettering.BIG, "start", 0, at + 4.5, records.name(party));
             if (records.isClient(party)) {
                 drawAnswers(party, at);
+            } else if (records.cause() instanceof PictureCause.Queue queue && queue.node().equals(records.name(party))) {
+                drawQueue(queue, at);
             } else {
                 Candidacies.of(records.film(), party)
                         .spans()
                         .forEach(bid -> drawBar(
                                 "has",
-                                "m",
-                                bid.fromNanos(),
+                                Lettering.MUTED,
+ bid.fromNanos(),
                                 bid.toNanos(),
                                 at,
                                 List.of("asks for votes")));
@@ -234,12 +243,33 @@ final class RunOverview {
         }
     }
 
+    /** The length of the queue as an area that fills the lane. */
+    private void drawQueue(PictureCause.Queue queue, double at) {
+        int most = Collections.max(queue.lengths());
+        double ground = at + half + 4;
+        StringBuilder area = new StringBuilder("M" + SvgCanvas.number(left) + " " + SvgCanvas.number(ground));
+        for (int window = 0; window < queue.lengths().size(); window++) {
+            area.append('V')
+                    .append(SvgCanvas.number(ground - (step - 4) * queue.lengths().get(window) / most))
+                    .append('H')
+                    .append(SvgCanvas.number(ruler.x(queue.windows().toNanos(window))));
+        }
+        canvas.path("queue", area.append('V').append(SvgCanvas.number(ground)).append('z'), "");
+        canvas.label(
+                Lettering.BOLD.and("halo"),
+                "start",
+                left + 6,
+                at + 4.5,
+                Label.Reach.NONE,
+                "its queue: up to " + Digits.grouped(most) + " requests");
+    }
+
     private void drawSilence(Silence silence, double at) {
         double from = ruler.x(silence.fromNanos());
         double to = ruler.x(silence.toNanos());
         canvas.rect("wrong", new SvgCanvas.Box(from, at - half, to - from, 2 * half), "");
         List<String> texts = texts(silence);
-        canvas.text("b on", "middle", (from + to) / 2, at + 4.5, fitting(texts, to - from));
+        canvas.text(Lettering.BOLD.and("on"), "middle", (from + to) / 2, at + 4.5, fitting(texts, to - from));
     }
 
     private static List<String> texts(Silence silence) {
@@ -249,7 +279,7 @@ final class RunOverview {
 
     private static String fitting(List<String> texts, double room) {
         return texts.stream()
-                .filter(text -> TextWidth.bold(text, FONT) + 8 < room)
+                .filter(text -> Lettering.BOLD.width(text) + 8 < room)
                 .findFirst()
                 .orElse("");
     }
@@ -265,11 +295,11 @@ final class RunOverview {
             List<String> texts = subject.kind() == PictureSubject.Kind.ELECTIONS
                     ? List.of("leader no. " + (i + 1), "no. " + (i + 1), Integer.toString(i + 1))
                     : List.of("leads");
-            drawBar("leads", "b on", reign.fromNanos(), outvoted, at, texts);
+            drawBar("leads", Lettering.BOLD.and("on"), reign.fromNanos(), outvoted, at, texts);
             if (outvoted < reign.toNanos()) {
                 drawBar(
                         "believes",
-                        "b over",
+                        Lettering.BOLD.and("over"),
                         outvoted,
                         reign.toNanos(),
                         at,
@@ -280,7 +310,7 @@ final class RunOverview {
 
     private void drawBar(
             String style,
-            String font,
+            Lettering font,
             long fromNanos,
             long toNanos,
             double at,
@@ -299,8 +329,8 @@ final class RunOverview {
         double from = ruler.x(fault.atNanos());
         double to = Math.max(from + 4, ruler.x(fault.untilNanos()));
         ruler.drawTape(fault, at);
-        if (TextWidth.bold(label, FONT) + 8 < to - from) {
-            canvas.text("b halo", "middle", (from + to) / 2, at - 7, label);
+        if (Lettering.BOLD.width(label) + 8 < to - from) {
+            canvas.text(Lettering.BOLD.and("halo"), "middle", (from + to) / 2, at - 7, label);
         }
     }
 

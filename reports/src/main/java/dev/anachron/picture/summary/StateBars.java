@@ -1,5 +1,11 @@
 package dev.anachron.picture.summary;
 
+import dev.anachron.picture.diagram.Label;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.Map;
+import dev.anachron.picture.diagram.Lettering;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.render.TextWidth;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
@@ -14,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Draws the state of each party during the panels, as a bar with text. */
 final class StateBars {
-    private static final double FONT = 13;
+    
 
     private final FilmRecords records;
     private final KeyEvents keyEvents;
@@ -23,21 +29,25 @@ final class StateBars {
     private final Lanes lanes;
     private final double half;
 
-    private final List<Runnable> texts = new ArrayList<>();
+    
+    /** By party, the stretches of its lane that are covered. */
+    private final Map<Integer, List<SvgCanvas.Box>> covered = new TreeMap<>();
 
     /**
      * What a bar shows.
      *
      * @param lock whether it is a client's lock, not the reign of a node
      * @param feat the action of which the value tells; null for none
+     * @param numbered the number of the value's version, if that matters
      */
     private record State(
             String style,
             String value,
             boolean lock,
-            @Nullable Feat feat) {
+            @Nullable Feat feat,
+            String numbered) {
         State(String style, String value, boolean lock) {
-            this(style, value, lock, null);
+            this(style, value, lock, null, "");
         }
     }
 
@@ -63,7 +73,7 @@ final class StateBars {
             for (int party : lanes.y().keySet()) {
                 String line = "M" + SvgCanvas.number(from) + " " + SvgCanvas.number(lanes.of(party))
                         + "h" + SvgCanvas.number(axis.width());
-                canvas.path("grid", line, "");
+                canvas.path("lane", line, "");
                 drawBars(panel, party);
                 drawTransactions(panel, party);
                 drawStops(panel, party);
@@ -83,9 +93,23 @@ final class StateBars {
         }
     }
 
-    /** Draws the texts, above everything that crosses the bars. */
-    void drawTexts() {
-        texts.forEach(Runnable::run);
+    /** The parties on whose lanes it has drawn. */
+    Set<Integer> parties() {
+        return covered.keySet();
+    }
+
+    /** How far from the middle of a lane an arrow ends: at the edge of a bar, or else on the line. */
+    double edge(int party, double x) {
+        return covered.getOrDefault(party, List.of()).stream()
+                        .anyMatch(bar -> bar.x() - 1 <= x && x <= bar.x() + bar.width() + 1)
+                ? half
+                : 0;
+    }
+
+    private void box(int party, String style, double from, double to, String title) {
+        SvgCanvas.Box box = new SvgCanvas.Box(from, lanes.of(party) - half, Math.max(1, to - from), 2 * half);
+        covered.computeIfAbsent(party, unused -> new ArrayList<>()).add(box);
+        canvas.box(style, box, title);
     }
 
     private void tape(double from, double to, double y) {
@@ -104,9 +128,10 @@ final class StateBars {
                 double from = axis.x(panel, fault.atNanos());
                 double to = axis.x(panel, fault.untilNanos());
                 tape(from, to, lanes.of(party));
+                covered.computeIfAbsent(party, unused -> new ArrayList<>());
                 String word = FaultLabels.state(fault);
-                if (to - from > TextWidth.bold(word, FONT)) {
-                    canvas.text("b halo", "middle", (from + to) / 2, lanes.of(party) - 8, word);
+                if (to - from > Lettering.BOLD.width(word)) {
+                    canvas.text(Lettering.BOLD.and("halo"), "middle", (from + to) / 2, lanes.of(party) - 8, word);
                 }
             }
         }
@@ -119,12 +144,12 @@ final class StateBars {
                 .filter(one -> one.client() == party && !one.ok() && !one.isTransaction())
                 .filter(one -> axis.panel(one.returnedNanos()) == panel)
                 .limit(1)
-                .forEach(one -> texts.add(() -> canvas.text(
-                        waited ? "b w halo" : "b halo",
+                .forEach(one -> canvas.text(
+                        waited ? Lettering.BOLD.and("w halo") : Lettering.BOLD.and("halo"),
                         "middle",
                         axis.left().get(panel) + axis.width() / 2,
                         lanes.of(party) + 4.5,
-                        one.refused() ? "refused" : "no answer")));
+                        one.refused() ? "refused" : "no answer"));
     }
 
     private void drawBars(int panel, int party) {
@@ -148,7 +173,7 @@ final class StateBars {
                         late(panel, party),
                         axis.x(panel, from),
                         axis.x(panel, cuts.get(next)),
-                        lanes.of(party),
+                        party,
                         stopped);
             }
             i = next - 1;
@@ -166,38 +191,30 @@ final class StateBars {
             }
             double from = axis.x(panel, call.invokedNanos());
             double to = axis.x(panel, call.returnedNanos());
-            canvas.rect(
-                    "has",
-                    new SvgCanvas.Box(from, lanes.of(party) - half, to - from, 2 * half),
-                    call.command().text());
+            box(party, "has", from, to, call.command().text());
             boolean wrong = call.id() == keyEvents.subject().wrong()
                     && keyEvents.subject().kind() == PictureSubject.Kind.MIXED;
             boolean waits = !one.has(call.returnedNanos());
             List<String> words = waits
                     ? List.of("waits")
                     : call.ok() ? Captions.seen(call) : List.of("no answer");
-            String style = wrong ? "b w" : "b";
+            Lettering style = wrong ? Lettering.BOLD.and("w") : Lettering.BOLD;
             double y = lanes.of(party) + 4.5;
             String inside = words.stream()
-                    .filter(text -> TextWidth.bold(text, FONT) + 8 < to - from)
+                    .filter(text -> Lettering.BOLD.width(text) + 8 < to - from)
                     .findFirst()
                     .orElse("");
             if (!inside.isEmpty()) {
-                texts.add(() -> canvas.text(style + " over", "middle", (from + to) / 2, y, inside));
+                canvas.text(style.and("over"), "middle", (from + to) / 2, y, inside);
                 continue;
             }
             double right = axis.left().get(panel) + axis.width() - to;
             double left = from - axis.left().get(panel);
             boolean after = right >= left;
             words.stream()
-                    .filter(text -> TextWidth.bold(text, FONT) + 8 < Math.max(left, right))
+                    .filter(text -> Lettering.BOLD.width(text) + 8 < Math.max(left, right))
                     .findFirst()
-                    .ifPresent(text -> texts.add(() -> canvas.text(
-                            style + " halo",
-                            after ? "start" : "end",
-                            after ? to + 5 : from - 5,
-                            y,
-                            text)));
+                    .ifPresent(text -> canvas.text(style.and("halo"), after ? "start" : "end", after ? to + 5 : from - 5, y, text));
         }
     }
 
@@ -232,13 +249,12 @@ final class StateBars {
                 .reduce((earlier, later) -> later)
                 .orElse(null);
         if (feat != null) {
-            return new State("has", feat.decided(), false, feat);
+            return new State("has", feat.decided(), false, feat, "");
         }
-        String value = held.stream()
+        Optional<Held> now = held.stream()
                 .filter(one -> one.fromNanos() <= at && one.toNanos() > at)
-                .map(keyEvents::item)
-                .findFirst()
-                .orElse("");
+                .findFirst();
+        String value = now.map(keyEvents::item).orElse("");
         for (Film.Reign reign : records.film().reigns()) {
             if (reign.party() == party && reign.fromNanos() <= at && reign.toNanos() > at) {
                 return new State(reign.outvotedNanos() <= at ? "believes" : "leads", value, false);
@@ -247,7 +263,12 @@ final class StateBars {
         if (records.isClient(party)) {
             return new State(holds(party, at), "", true);
         }
-        return new State(value.isEmpty() || !asked(party, at) ? "" : "has", value, false);
+        return new State(
+                value.isEmpty() || !asked(party, at) ? "" : "has",
+                value,
+                false,
+                null,
+                now.map(one -> records.numbered(one.version())).orElse(""));
     }
 
     /**
@@ -314,22 +335,19 @@ final class StateBars {
                 .orElse("");
     }
 
-    private void drawBar(
-            State state, String late, double from, double to, double y, boolean stopped) {
-        canvas.rect(
-                state.style(),
-                new SvgCanvas.Box(from, y - half, Math.max(1, to - from), 2 * half),
-                "");
+    private void drawBar(State state, String late, double from, double to, int party, boolean stopped) {
+        box(party, state.style(), from, to, "");
         if (stopped) {
             return; // the sign for the fault takes this place
         }
         String value = state.feat() == null ? Captions.brief(state.value()) : state.value();
+        boolean wrong = state.feat() != null && !state.feat().wrong().isEmpty();
+        Lettering lettering = Lettering.BOLD.and(state.style().equals("leads") ? "on" : wrong ? "w over" : "over");
         for (String text : texts(state, value, late)) {
-            if (TextWidth.bold(text, FONT) + 8 < to - from) {
-                boolean wrong = state.feat() != null && !state.feat().wrong().isEmpty();
-                String style =
-                        state.style().equals("leads") ? "b on" : wrong ? "b w over" : "b over";
-                texts.add(() -> canvas.text(style, "middle", (from + to) / 2, y + 4.5, text));
+            double spare = to - from - lettering.width(text) - 8;
+            if (spare > 0) {
+                canvas.label(
+                        lettering, "middle", (from + to) / 2, lanes.of(party) + 4.5, Label.Reach.sideways(spare / 2), text);
                 break;
             }
         }
@@ -356,7 +374,7 @@ final class StateBars {
             case "leads" -> List.of("leads, " + has, has, value);
             case "believes" -> List.of("believes it leads, " + has, has, value);
             default ->
-                late.isEmpty() ? List.of(has, value) : List.of(has + "; " + late, has, value);
+                late.isEmpty() ? List.of(has + state.numbered(), has, value) : List.of(has + "; " + late, has, value);
         };
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.picture.summary;
 
+import dev.anachron.picture.diagram.Lettering;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.render.TextWidth;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * The whole run in a few lines: the answers to clients, the wrong ones among them, and the faults.
  */
 final class Strip {
-    private static final double FONT = 13;
+    
     private static final double TALL = 18;
     private static final double FIRST = 26;
 
@@ -114,15 +115,15 @@ final class Strip {
                 ? "clients"
                 : clients.stream().map(records::name).collect(Collectors.joining(", "));
         String fitting = Stream.of(name, "clients", "all")
-                .filter(one -> TextWidth.bold(one, 15) < left - 4)
+                .filter(one -> Lettering.BIG.width(one) < left - 4)
                 .findFirst()
                 .orElse("");
-        canvas.text("big", "start", 0, bottom - 4, fitting);
-        if (right > 500 && TextWidth.bold(fitting + " are told", 15) < left) {
+        canvas.text(Lettering.BIG, "start", 0, bottom - 4, fitting);
+        if (right > 500 && Lettering.BIG.width(fitting + " are told") < left) {
             String told = keyEvents.subject().kind().ofRead()
                     ? clients.size() == 1 ? "is told" : "are told"
                     : "";
-            canvas.text("m", "start", TextWidth.bold(fitting, 15) + 6, bottom - 4, told);
+            canvas.text(Lettering.MUTED, "start", Lettering.BIG.width(fitting) + 6, bottom - 4, told);
         }
         List<DrawnOperation> wrong =
                 drawMarks(records.calls().stream().filter(this::mine).toList(), bottom);
@@ -131,10 +132,7 @@ final class Strip {
         }
     }
 
-    /**
-     * Writes the number of wrong answers on their marks, or beside them if there is too little
-     * space.
-     */
+    /** Writes the number of wrong answers as a legend. On the time axis it would look like a burst of them. */
     private void drawCount(List<DrawnOperation> wrong, double bottom) {
         if (keyEvents.subject().kind() == PictureSubject.Kind.WAITED) {
             wrong.forEach(one -> drawWait(one, bottom));
@@ -144,15 +142,7 @@ final class Strip {
         String extent = keyEvents.subject().extent();
         String text =
                 extent.isEmpty() ? keyEvents.subject().kind().count(wrong.size(), adds) : extent;
-        double width = TextWidth.bold(text, FONT) + 10;
-        double from = x(wrong.get(0).returnedNanos());
-        double to = x(wrong.get(wrong.size() - 1).returnedNanos());
-        boolean inside = to - from > width * 1.5;
-        double beside = to + width + 6 < right ? to + 6 + width / 2 : from - 6 - width / 2;
-        double wanted = inside || beside < left + width / 2 ? (from + to) / 2 : beside;
-        double middle = Math.max(left + width / 2, Math.min(right - width / 2, wanted));
-        canvas.rect("wrong", new SvgCanvas.Box(middle - width / 2, bottom - TALL, width, TALL), "");
-        canvas.text("b on", "middle", middle, bottom - 4.5, text);
+        canvas.text(Lettering.BOLD.and("w"), "start", 0, 10.5, text);
     }
 
     /** Draws how long a client waited, including its earlier requests without an answer. */
@@ -173,10 +163,10 @@ final class Strip {
         double to = x(wait.returnedNanos());
         String text =
                 wait.ok() ? "waits " + FaultLabels.span(wait.returnedNanos() - since) : "no answer";
-        double half = TextWidth.bold(text, FONT) / 2 + 5;
+        double half = Lettering.BOLD.width(text) / 2 + 5;
         boolean inside = to - from > 2 * half;
         canvas.rect("wrong", new SvgCanvas.Box(from, bottom - TALL, to - from, TALL), "");
         double middle = inside ? (from + to) / 2 : to + half > right ? from - half : to + half;
-        canvas.text(inside ? "b on" : "b w", "middle", middle, bottom - 4.5, text);
+        canvas.text(inside ? Lettering.BOLD.and("on") : Lettering.BOLD.and("w"), "middle", middle, bottom - 4.5, text);
     }
 }

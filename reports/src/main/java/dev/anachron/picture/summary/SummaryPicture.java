@@ -1,5 +1,9 @@
 package dev.anachron.picture.summary;
 
+import dev.anachron.picture.diagram.Label;
+import java.util.TreeSet;
+import java.util.Set;
+import dev.anachron.picture.diagram.Lettering;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.diagram.TimeSpan;
 import dev.anachron.picture.render.TextWidth;
@@ -22,8 +26,7 @@ import java.util.stream.Collectors;
 public record SummaryPicture(String wide, String narrow, String bare, List<Caption> captions) {
     public static final SummaryPicture NONE = new SummaryPicture("", "", "", List.of());
 
-    private static final double FONT = 13;
-    private static final double BIG = 15;
+    
     private static final double BARE = 230;
 
     /** The space beside a caption, for its number and a margin. */
@@ -34,8 +37,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
     /** Smaller errors of clocks are not mentioned. */
     private static final long CLOCK_NANOS = 1_000_000;
 
-    /** The width of bold letters relative to normal ones. */
-    private static final double BOLD = 1.09;
+    
 
     /** If at least this share of a client's operations are reads, or writes, its label says so. */
     private static final double MOST = 0.85;
@@ -57,8 +59,8 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
      *
      * @param asked whether the scenario's question is about the error
      */
-    public static SummaryPicture of(Recording recording, PictureSubject subject, boolean asked) {
-        FilmRecords records = new FilmRecords(recording);
+    public static SummaryPicture of(Recording recording, PictureSubject subject, PictureCause cause, boolean asked) {
+        FilmRecords records = new FilmRecords(recording, cause);
         KeyEvents keyEvents = KeyEvents.of(records, subject);
         if (subject.kind().ofWholeRun()) {
             KeyEvents none = new KeyEvents(PictureSubject.GOOD, List.of(), List.of(), 0);
@@ -78,16 +80,34 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
             return whole(records, PictureSubject.whole(false, List.of()), bare);
         }
         List<Panel> panels = Panels.of(records, keyEvents);
+        Set<Integer> involved = involved(records, keyEvents, panels);
         return new SummaryPicture(
-                draw(records, keyEvents, WIDE),
-                draw(records, keyEvents, NARROW),
+                draw(records, keyEvents, involved, WIDE),
+                draw(records, keyEvents, involved, NARROW),
                 bare,
                 panels.stream()
                         .map(one -> new Caption(one.caption(), one.wrong()))
                         .toList());
     }
 
-    private static String draw(FilmRecords records, KeyEvents keyEvents, Format format) {
+    /** The parties on whose lanes something happens, found by a draft with all lanes. */
+    private static Set<Integer> involved(FilmRecords records, KeyEvents keyEvents, List<Panel> panels) {
+        SvgCanvas draft = new SvgCanvas();
+        BrokenTimeAxis axis = BrokenTimeAxis.of(panels, 0, WIDE.width(), WIDE.gap());
+        Lanes lanes = Lanes.of(records, keyEvents, party -> true, 0, WIDE.step());
+        StateBars bars = new StateBars(records, keyEvents, draft, axis, lanes, WIDE.half());
+        bars.draw();
+        MessageArrows arrows = new MessageArrows(records, keyEvents, draft, axis, lanes, bars, false);
+        arrows.draw();
+        Set<Integer> involved = new TreeSet<>(bars.parties());
+        involved.addAll(arrows.parties());
+        keyEvents.wrong().ifPresent(call -> involved.add(call.client()));
+        keyEvents.missed().ifPresent(call -> involved.add(call.client()));
+        keyEvents.subject().feats().forEach(feat -> involved.add(records.party(feat.node())));
+        return involved;
+    }
+
+    private static String draw(FilmRecords records, KeyEvents keyEvents, Set<Integer> involved, Format format) {
         SvgCanvas canvas = new SvgCanvas();
         List<Panel> panels = Panels.of(records, keyEvents);
         double left = left(records, format);
@@ -102,7 +122,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         boolean two = !format.narrow()
                 && panels.stream().anyMatch(one -> !fits(shortened(one, room), one, room));
         double first = top + (format.narrow() ? 44 : 48) + (alone ? 16 : 0) + (two ? LINE : 0);
-        Lanes lanes = Lanes.of(records, keyEvents, first, format.step());
+        Lanes lanes = Lanes.of(records, keyEvents, party -> involved.isEmpty() || involved.contains(party), first, format.step());
         double bottom = lanes.bottom() + format.half() + 6;
         canvas.open(
                 format.narrow() ? "scene narrow" : "scene wide",
@@ -119,15 +139,10 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         StateBars enlarged = new StateBars(records, keyEvents, canvas, axis, lanes, format.half());
         enlarged.draw();
         names(canvas, records, keyEvents, lanes, format.narrow());
-        MessageArrows post = new MessageArrows(
-                records, keyEvents, canvas, axis, lanes, format.half(), format.narrow());
-        post.draw();
-        enlarged.drawTexts();
-        post.drawLabels();
+        new MessageArrows(records, keyEvents, canvas, axis, lanes, enlarged, format.narrow()).draw();
         order(canvas, keyEvents, axis, lanes, format);
         for (int i = 0; i < panels.size(); i++) {
-            canvas.text(
-                    "m",
+            canvas.text(Lettering.MUTED,
                     "middle",
                     axis.left().get(i) + axis.width() / 2,
                     bottom + 16,
@@ -183,7 +198,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
 
     private static double names(FilmRecords records) {
         return records.film().parties().stream()
-                .mapToDouble(one -> TextWidth.bold(one.name(), BIG))
+                .mapToDouble(one -> Lettering.BIG.width(one.name()))
                 .max()
                 .orElse(0);
     }
@@ -214,7 +229,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
                     "M" + SvgCanvas.number(x) + " " + SvgCanvas.number(top + 15)
                             + "a10 10 0 1 1 20 0a10 10 0 1 1 -20 0",
                     "");
-            canvas.text("b on", "middle", x + 10, top + 19.5, Integer.toString(i + 1));
+            canvas.text(Lettering.BOLD.and("on"), "middle", x + 10, top + 19.5, Integer.toString(i + 1));
             if (!narrow) {
                 caption(canvas, panel, x + 26, top + 20, axis.width() - CAPTION);
             }
@@ -225,34 +240,35 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         String whole = shortened(panel, width);
         double room = width - cry(panel);
         if (fits(whole, panel, width)) {
-            boolean big = TextWidth.bold(whole, BIG) <= room;
-            canvas.text(big ? "big" : "b", x, y, whole, "w", panel.wrong());
+            boolean big = Lettering.BIG.width(whole) <= room;
+            canvas.text(big ? Lettering.BIG : Lettering.BOLD, x, y, whole, (big ? Lettering.BIG : Lettering.BOLD).and("w"), panel.wrong());
             return;
         }
         int end = whole.length();
-        while (end > 0 && TextWidth.bold(whole.substring(0, end), FONT) > width) {
+        while (end > 0 && Lettering.BOLD.width(whole.substring(0, end)) > width) {
             end = whole.lastIndexOf(' ', end - 1);
         }
         int cut = end <= 0 ? whole.length() : end;
-        canvas.text("b", "start", x, y, TextWidth.cut(whole.substring(0, cut), FONT * BOLD, width));
-        String below = TextWidth.cut(whole.substring(cut).strip(), FONT * BOLD, room);
-        canvas.text("b", x, y + LINE, below, "b w", panel.wrong());
+        canvas.text(Lettering.BOLD, "start", x, y, whole.substring(0, cut));
+        // What does not fit is in the picture, too.
+        String below = fits(whole.substring(cut).strip(), panel, width) ? whole.substring(cut).strip() : "";
+        canvas.text(Lettering.BOLD, x, y + LINE, below, Lettering.BOLD.and("w"), panel.wrong());
     }
 
     /** The room that it takes. */
     private static double cry(Panel panel) {
-        return panel.wrong().isEmpty() ? 0 : TextWidth.bold(panel.wrong(), BIG) + 9;
+        return panel.wrong().isEmpty() ? 0 : Lettering.BIG.width(panel.wrong()) + 9;
     }
 
     /** Without its end if there is no room for it: the picture shows it. */
     private static String shortened(Panel panel, double width) {
         String whole = panel.title() + panel.end();
-        return TextWidth.bold(whole, BIG) <= width - cry(panel) ? whole : panel.title();
+        return Lettering.BIG.width(whole) <= width - cry(panel) ? whole : panel.title();
     }
 
     /** Whether it needs one line only. */
     private static boolean fits(String caption, Panel panel, double width) {
-        return TextWidth.bold(caption, FONT) <= width - cry(panel);
+        return Lettering.BOLD.width(caption) <= width - cry(panel);
     }
 
     private static void names(
@@ -266,15 +282,14 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
             long error = records.clockError(party, moment(keyEvents));
             boolean clock = Math.abs(error) >= CLOCK_NANOS;
             double line = y + (clock ? -2.5 : 4.5);
-            canvas.text(
-                    "big", 0, line, name, "small", narrow ? "" : role(records, keyEvents, party));
+            canvas.text(Lettering.BIG, 0, line, name, Lettering.SMALL, narrow ? "" : role(records, keyEvents, party));
             if (clock) {
                 String text = (narrow ? "" : "clock ") + FaultLabels.span(Math.abs(error));
-                canvas.text("small", "start", 0, y + 13, text + (error > 0 ? " fast" : " slow"));
+                canvas.text(Lettering.SMALL, "start", 0, y + 13, text + (error > 0 ? " fast" : " slow"));
             }
         });
         if (lanes.isCut() && !narrow) {
-            canvas.text("b", "start", 0, lanes.cutY() + 4.5, "network cut");
+            canvas.text(Lettering.BOLD, "start", 0, lanes.cutY() + 4.5, "network cut");
         }
     }
 
@@ -351,11 +366,12 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         if (!format.narrow()) {
             String later =
                     FaultLabels.span(wrong.invokedNanos() - missed.returnedNanos()) + " later";
-            canvas.text(
-                    "b w halo",
+            canvas.label(
+                    Lettering.BOLD.and("w halo"),
                     "middle",
                     (x + endX) / 2,
                     (y + endY) / 2 + (lift == 0 ? 4.5 : lift + 1),
+                    Label.Reach.NEARBY,
                     later);
         }
     }

@@ -149,11 +149,9 @@
     this.box.className = 'workshop';
     this.box.setAttribute('aria-label', 'Change it');
     document.querySelector('header.answer').after(this.box);
-    var head = make(this.box, 'div', 'workshop-head');
-    make(head, 'h2', '', 'Change it');
-    this.status = make(head, 'p', 'status');
-    this.status.setAttribute('role', 'status');
     this.knobs = make(this.box, 'div', 'knobs');
+    this.status = make(this.box, 'p', 'status');
+    this.status.setAttribute('role', 'status');
     this.legend = make(this.box, 'p', 'outcome-key');
     this.tools = make(this.box, 'div', 'tools');
     this.odds = make(this.box, 'p', 'odds');
@@ -246,7 +244,7 @@
       if (experiment.refused.length > 0) {
         return 'Not everything in this link was done: ' + experiment.refused.join('; ') + '.';
       }
-      return experiment.isOriginal() ? 'Everything on this page follows.'
+      return experiment.isOriginal() ? 'Change anything: the whole page follows.'
         : experiment.isEdited() ? 'The page shows the scenario as you edited it. Save it to run the command above.'
           : 'The page shows what you changed.';
     },

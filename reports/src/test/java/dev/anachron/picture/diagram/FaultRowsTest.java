@@ -50,7 +50,7 @@ class FaultRowsTest {
                         1 233 crash n2
                         0 491 restart n2
                         0 964 partition n1 | n2 n3
-                        1 782 delay of lognormal, median 20ms, p99 400ms, o…
+                        1 782 delay of lognormal, median 20ms, p99 400ms, on every link
                         """);
     }
 
@@ -72,7 +72,7 @@ class FaultRowsTest {
         List<FaultRows.Placed> placed = FaultRows.of(faults, SCALE).placed();
         for (int i = 0; i < placed.size(); i++) {
             FaultRows.Placed one = placed.get(i);
-            double width = 7 * one.label().length();
+            double width = Lettering.FAULT.width(one.label());
             assertThat(one.labelX() + width).isLessThanOrEqualTo(SCALE.right() + 0.001);
             assertThat(placed.subList(0, i))
                     .filteredOn(

@@ -1,5 +1,6 @@
 package dev.anachron.picture.chart.queue;
 
+import java.util.Arrays;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.chart.Chart;
@@ -130,5 +131,13 @@ public final class QueueChart implements Chart {
                 words,
                 "Requests of clients that a node had not taken up, over time: " + words + ".",
                 queues.isEmpty() ? words : "");
+    }
+
+    /** The longest queue of a node in each of the run's {@link Windows}; empty if it is always short. */
+    public static List<Integer> lengths(Judged judged, NodeId node) {
+        return queues(judged, Windows.of(judged.run())).stream()
+                .filter(queue -> queue.node.equals(node))
+                .flatMap(queue -> Arrays.stream(queue.longest).boxed())
+                .toList();
     }
 }
