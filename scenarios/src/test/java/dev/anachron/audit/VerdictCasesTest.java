@@ -39,6 +39,7 @@ class VerdictCasesTest {
         pmp-no-initial.yaml            | serializable   | strict-serializable: holds
         phantom-initially.yaml         |                | strict-serializable: holds
         unanswered-writes-twice.yaml   |                | strict-serializable: holds
+        two-rules-for-conflicts.yaml   |                | durability: holds, lost-writes: "= 0"
         equal-siblings.yaml            |                | lost-additions: "= 1", lost-writes: "= 1"
         lost-subtraction.yaml          |                | durability: violated, lost-writes: "= 1"
         liar-names-no-server.yaml      |                | election-safety: holds

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param value the value of the object afterwards
  * @param answer the answer to the client
  * @param effect what every primary merges, with {@link Conflicts#MERGE}; otherwise null
+ * @param whole whether its primary sends the value to replace others, not the command to be executed again
  */
 record Change(
         Version version,
@@ -31,7 +32,8 @@ record Change(
         Command command,
         Value value,
         Value answer,
-        @Nullable Effect effect)
+        @Nullable Effect effect,
+        boolean whole)
         implements Durable {
     /**
      * What a change does to a replicated data type.

@@ -49,7 +49,8 @@ enum Conflicts {
             Value value = isLast && asked == null
                     ? executed(change.command(), before.value())
                     : replayed(all);
-            return new Copy(List.copyOf(all), value, isLast ? Holding.TAKEN : Holding.BESIDE);
+            // During an upgrade, a version from a primary with another rule does not stand for the earlier changes.
+            return new Copy(List.copyOf(all), value, isLast && !change.whole() ? Holding.TAKEN : Holding.BESIDE);
         }
     },
 

@@ -165,7 +165,8 @@ final class Primary implements Node {
                 command,
                 after,
                 command.answer(before, after),
-                effect);
+                effect,
+                madeOf(command) != null);
     }
 
     /**
