@@ -1,5 +1,9 @@
 package dev.anachron.cli;
 
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
+import picocli.CommandLine.Help;
+import java.io.StringWriter;
 import dev.anachron.library.OwnProtocols;
 import dev.anachron.library.UnusableProtocolException;
 import java.io.PrintWriter;
@@ -35,31 +39,48 @@ import picocli.CommandLine.ScopeType;
             "  130  interrupted"
         })
 final class Anachron {
+    /** The commands for one task. */
+    private record Group(String task, List<Class<?>> commands) {
+        Group(String task, Class<?>... commands) {
+            this(task, List.of(commands));
+        }
+    }
+
     /** All commands in the order of the help text. */
-    private static final List<Class<?>> COMMANDS = List.of(
-            RunCommand.class,
-            ListCommand.class,
-            ShowCommand.class,
-            ValidateCommand.class,
-            ReplayCommand.class,
-            VerifyCommand.class,
-            BlameCommand.class,
-            ShrinkCommand.class,
-            OddsCommand.class,
-            SweepCommand.class,
-            ExploreCommand.class,
-            MergeCommand.class,
-            CompareCommand.class,
-            ReportCommand.class,
-            SiteCommand.class,
-            CheckCommand.class,
-            ExportCommand.class,
-            ExportTestCommand.class,
-            TestCommand.class,
-            NewCommand.class,
-            GradeCommand.class,
-            BenchCommand.class,
-            HelpCommand.class);
+    private static final List<Group> GROUPS = List.of(
+            new Group(
+                    "Run a scenario",
+                    RunCommand.class,
+                    ListCommand.class,
+                    ShowCommand.class,
+                    ReportCommand.class),
+            new Group("Write your own", NewCommand.class, ValidateCommand.class),
+            new Group(
+                    "Find out why a promise broke",
+                    BlameCommand.class,
+                    ShrinkCommand.class,
+                    OddsCommand.class),
+            new Group(
+                    "Find out how often it breaks, or whether it can",
+                    SweepCommand.class,
+                    MergeCommand.class,
+                    ExploreCommand.class),
+            new Group(
+                    "Repeat and compare runs",
+                    CompareCommand.class,
+                    ReplayCommand.class,
+                    VerifyCommand.class,
+                    ExportTestCommand.class,
+                    TestCommand.class),
+            new Group("Work with other tools", CheckCommand.class, ExportCommand.class),
+            new Group("Teach a course", SiteCommand.class, GradeCommand.class),
+            new Group("Learn about Anachron", HelpCommand.class, BenchCommand.class));
+
+    private static final List<Class<?>> COMMANDS =
+            GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
+
+    /** The width of the column of names in the list of commands. */
+    private static final int NAMES = 15;
 
     private final Failures failures;
 
@@ -77,8 +98,8 @@ final class Anachron {
     }
 
     /**
-     * The command line. Only the requested commands have all their options; the others have what
-     * the list of commands shows. Reading all options would take longer than most commands do.
+     * The command line. Only the requested commands have all their options; the others have only
+     * their names. Reading all options would take longer than most commands do.
      *
      * @param asked selects commands by name
      * @param all whether the others are needed, too
@@ -90,12 +111,30 @@ final class Anachron {
             if (asked.test(command.name())) {
                 line.addSubcommand(type);
             } else if (all) {
-                CommandSpec listed = CommandSpec.create();
-                listed.usageMessage().description(command.description());
-                line.addSubcommand(command.name(), listed);
+                line.addSubcommand(command.name(), CommandSpec.create());
             }
         }
+        line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
+        line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, Anachron::commandsByTask);
         return line.setExecutionStrategy(this::execute);
+    }
+
+    private static String commandsByTask(Help help) {
+        if (help.subcommands().isEmpty()) {
+            return ""; // the commands inherit this section
+        }
+        StringWriter text = new StringWriter();
+        Layout layout = new Layout(
+                new PrintWriter(text), help.commandSpec().usageMessage().width());
+        for (Group group : GROUPS) {
+            layout.line("");
+            layout.line(group.task() + ":");
+            for (Class<?> type : group.commands()) {
+                Command command = type.getAnnotation(Command.class);
+                layout.line(Layout.padded("  " + command.name(), NAMES), command.description()[0]);
+            }
+        }
+        return text.toString();
     }
 
     @Option(

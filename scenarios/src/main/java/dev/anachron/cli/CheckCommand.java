@@ -1,6 +1,5 @@
 package dev.anachron.cli;
 
-import dev.anachron.check.Verdict.Status;
 import dev.anachron.histories.Format;
 import dev.anachron.histories.HistoryFile;
 import dev.anachron.histories.IllFormedHistoryException;
@@ -126,6 +125,7 @@ final class CheckCommand implements Callable<Integer> {
         List<Finding> findings = HistoryJudgement.of(read, levels, budget).stream()
                 .map(words::said)
                 .toList();
+        List<Finding> deciding = HistoryJudgement.deciding(findings, levels);
         if (json) {
             terminal.out()
                     .print(HistoryJson.text(
@@ -136,9 +136,9 @@ final class CheckCommand implements Callable<Integer> {
                             read.told(),
                             findings));
         } else {
-            new VerdictText(terminal, read).print(findings);
+            new VerdictText(terminal, read).print(findings, deciding);
         }
-        return code(HistoryJudgement.outcome(findings, levels));
+        return code(deciding);
     }
 
     /** Checks the name of a level before a long history is read. */
@@ -204,6 +204,7 @@ final class CheckCommand implements Callable<Integer> {
         List<Finding> findings = read.workload() == Workload.BANK
                 ? TransactionJudgement.ofBank(read.transactions(), asked)
                 : TransactionJudgement.of(read.transactions(), asked, budget);
+        List<Finding> deciding = TransactionJudgement.deciding(read.transactions(), findings, asked);
         if (json) {
             terminal.out()
                     .print(HistoryJson.text(
@@ -214,9 +215,9 @@ final class CheckCommand implements Callable<Integer> {
                             read.transactions(),
                             findings));
         } else {
-            new VerdictText(terminal, read).print(findings);
+            new VerdictText(terminal, read).print(findings, deciding);
         }
-        return code(TransactionJudgement.outcome(read.transactions(), findings, asked));
+        return code(deciding);
     }
 
     private HistoryFile.As as() {
@@ -299,8 +300,8 @@ final class CheckCommand implements Callable<Integer> {
                 : JepsenFolder.historyIn(history);
     }
 
-    private static int code(Status outcome) {
-        return switch (outcome) {
+    private static int code(List<Finding> deciding) {
+        return switch (HistoryJudgement.worst(deciding)) {
             case VALID -> Exit.OK;
             case INVALID -> Exit.NOT_MET;
             case UNKNOWN -> Exit.UNDECIDED;

@@ -39,11 +39,13 @@ import picocli.CommandLine.TypeConversionException;
  */
 @Command(
         name = "explore",
-        description = "Tries everything that can happen to the nodes of a small scenario: messages"
-                + " in any order or lost, timers at any time, crashes. Finds out whether a"
-                + " promise can break. If the scenario has a rolling upgrade, it is explored"
-                + " before the upgrade and after each of its steps, up to the first one at which a"
-                + " promise can break.")
+        description = {
+            "Tries every order of events in a small scenario, to find out whether a promise can"
+                    + " break.",
+            "Messages come in any order or are lost, timers fire at any time, and nodes crash. If"
+                    + " the scenario has a rolling upgrade, it is explored before the upgrade and"
+                    + " after each of its steps, up to the first one at which a promise can break."
+        })
 final class ExploreCommand implements Callable<Integer> {
     /**
      * The possible times between two steps of a counterexample. Shorter ones are used if timers

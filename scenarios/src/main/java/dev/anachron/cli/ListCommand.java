@@ -1,11 +1,15 @@
 package dev.anachron.cli;
 
+import picocli.CommandLine.Parameters;
+import dev.anachron.run.course.Courses;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.library.Search;
+import java.util.ArrayList;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.library.Library;
 import dev.anachron.load.Heading;
 import dev.anachron.load.Nearest;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +19,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code anachron list}: lists the catalogue. */
-@Command(name = "list", description = "Lists the scenarios of the catalogue.")
+@Command(name = "list", description = "Lists the scenarios of the catalogue, or searches them.")
 final class ListCommand implements Callable<Integer> {
+    private static final int FIRST_LESSONS = 3;
+
+    @Parameters(
+            paramLabel = "WORD",
+            description = "Only scenarios with all these words in their name, question or tags, for"
+                    + " example: split brain. If there are none, stories are searched, too.")
+    List<String> words = new ArrayList<>();
+
     @Option(names = "--tag", paramLabel = "T", description = "Only scenarios with this tag.")
     @Nullable
     String tag;
@@ -28,44 +40,70 @@ final class ListCommand implements Callable<Integer> {
     CommandSpec spec;
 
     @Override
-    public Integer call() {
-        List<Heading> all = new Library().headings();
-        String wanted = tag == null ? null : tag.strip();
-        List<Heading> found = all.stream()
-                .filter(scenario -> wanted == null
-                        || scenario.tags().stream().anyMatch(wanted::equalsIgnoreCase))
-                .toList();
-        if (found.isEmpty()) {
-            List<String> tags = all.stream()
-                    .flatMap(scenario -> scenario.tags().stream())
-                    .distinct()
-                    .sorted()
-                    .toList();
-            String hint = Nearest.hint(String.valueOf(wanted), tags);
-            spec.commandLine()
-                    .getErr()
-                    .println("no scenario has the tag '" + wanted + "'"
-                            + (hint.isEmpty() ? "; 'anachron list' shows all tags" : hint));
+    public Integer call() throws InvalidScenarioException {
+        Library library = new Library();
+        List<Heading> all = library.headings();
+        List<Heading> tagged = tagged(all);
+        String query = String.join(" ", words);
+        List<Heading> found = Search.find(query, tagged);
+        Terminal terminal = Terminal.of(spec.commandLine());
+        if (tag != null && tagged.isEmpty()) {
+            terminal.err().println("no scenario has the tag " + hinted(tag.strip(), all));
+        } else if (found.isEmpty()) {
+            terminal.err().println("no scenario matches " + hinted(query, tagged));
         }
-        PrintWriter out = spec.commandLine().getOut();
+        boolean whole = tag == null && words.isEmpty();
         if (json) {
-            out.println(Array.of(found));
+            terminal.out().println(Array.of(found));
         } else {
-            table(found, Terminal.of(spec.commandLine()));
+            table(found, !whole, terminal);
+            if (whole) {
+                start(library.names(), terminal);
+            }
         }
         return Exit.OK;
     }
 
-    private static void table(List<Heading> found, Terminal terminal) {
-        int width = found.stream().mapToInt(s -> s.name().length()).max().orElse(0);
+    private List<Heading> tagged(List<Heading> all) {
+        String wanted = tag == null ? null : tag.strip();
+        return all.stream()
+                .filter(scenario -> wanted == null
+                        || scenario.tags().stream().anyMatch(wanted::equalsIgnoreCase))
+                .toList();
+    }
+
+    /** A word that found nothing, with the nearest tag. */
+    private static String hinted(String word, List<Heading> among) {
+        List<String> tags = among.stream()
+                .flatMap(scenario -> scenario.tags().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        String hint = Nearest.hint(word, tags);
+        return "'" + word + "'" + (hint.isEmpty() ? "; 'anachron list' shows all scenarios" : hint);
+    }
+
+    private static void table(List<Heading> found, boolean withTags, Terminal terminal) {
+        List<List<String>> rows = new ArrayList<>();
         for (Heading scenario : found) {
-            String gap = " ".repeat(width - scenario.name().length() + 2);
-            terminal.out()
-                    .println(terminal.bold(scenario.name())
-                            + gap
-                            + scenario.question()
-                            + terminal.faint("  [" + String.join(", ", scenario.tags()) + "]"));
+            rows.add(List.of(terminal.bold(scenario.name()), scenario.question()));
+            if (withTags) {
+                rows.add(List.of("", terminal.faint("[" + String.join(", ", scenario.tags()) + "]")));
+            }
         }
+        Layout.wrapping(terminal).table(rows);
+    }
+
+    /** The starting point comes last, where it stays on the screen. */
+    private static void start(List<String> names, Terminal terminal)
+            throws InvalidScenarioException {
+        Layout layout = Layout.wrapping(terminal);
+        layout.line("");
+        layout.line(names.size() + " scenarios. Search them with words, for example: anachron list lease");
+        layout.line("Start with the first lessons of the course:");
+        Courses.shipped(names).lessons().stream()
+                .limit(FIRST_LESSONS)
+                .forEach(lesson -> layout.line("  anachron run " + lesson.scenario()));
     }
 
     /** A class of its own, so that only {@code --json} loads Jackson. */

@@ -1,5 +1,8 @@
 package dev.anachron.cli;
 
+import dev.anachron.load.section.ScenarioSchema;
+import dev.anachron.load.Nearest;
+import java.util.List;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.result.CannotWriteException;
 import java.io.IOException;
@@ -17,34 +20,39 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code anachron new protocol}: writes a small protocol as a starting point for one's own. */
+/** {@code anachron new}: writes a small scenario or protocol as a starting point for one's own. */
 @Command(
         name = "new",
-        description = "Writes a folder with a small protocol, a scenario and a test, as a starting"
-                + " point.")
+        description = "Writes a scenario with a schema for editors, or a protocol with a scenario and"
+                + " a test, as a starting point.")
 final class NewCommand implements Callable<Integer> {
     private static final String PROTOCOL = "protocol";
+    private static final String SCENARIO = "scenario";
+
+    /** The first line of a new scenario names this file. */
+    private static final String SCHEMA = "anachron.schema.json";
+
     private static final String TEMPLATE = "Template";
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z][a-z0-9]*)*");
 
     @Parameters(
             index = "0",
-            paramLabel = PROTOCOL,
-            description = "The kind of example: a protocol.")
+            paramLabel = "KIND",
+            description = "scenario or protocol.")
     String kind;
 
     @Parameters(
             index = "1",
+            arity = "0..1",
             paramLabel = "NAME",
-            description =
-                    "The name of the protocol in scenarios, and of the new folder, for example"
-                            + " my-store.")
-    String name;
+            description = "Its name, and that of the new file or folder; by default my-scenario or"
+                    + " my-protocol.")
+    String name = "";
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where the new folder goes; by default the current folder.")
+            description = "Where the new file or folder goes; by default the current folder.")
     Path out = Path.of("");
 
     @Spec
@@ -52,14 +60,44 @@ final class NewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CannotWriteException {
-        if (!kind.equals(PROTOCOL)) {
-            throw usage("'" + kind + "' cannot be written; expected anachron new protocol NAME");
+        List<String> kinds = List.of(SCENARIO, PROTOCOL);
+        if (!kinds.contains(kind)) {
+            throw usage("unknown kind '" + kind + "'" + Nearest.expectation(kind, kinds));
         }
+        name = name.isEmpty() ? "my-" + kind : name;
         if (!NAME.matcher(name).matches()) {
             throw usage(
-                    "'" + name + "' is no name of a protocol; expected small letters, digits and"
+                    "'" + name + "' is no name of a " + kind + "; expected small letters, digits and"
                             + " dashes, for example my-store");
         }
+        if (kind.equals(SCENARIO)) {
+            scenario();
+        } else {
+            protocol();
+        }
+        return Exit.OK;
+    }
+
+    /** An older schema is replaced, since it may lack keys of this version. */
+    private void scenario() throws CannotWriteException {
+        Path scenario = out.resolve(name + ".yaml");
+        if (Files.exists(scenario)) {
+            throw new CannotWriteException(
+                    "there is '" + scenario + "' already; expected another name");
+        }
+        try {
+            Files.createDirectories(out.toAbsolutePath());
+            Files.writeString(out.resolve(SCHEMA), ScenarioSchema.text());
+            write("scenario.yaml", scenario);
+        } catch (IOException e) {
+            throw new CannotWriteException("cannot write to '" + out.toAbsolutePath() + "'");
+        }
+        Terminal terminal = Terminal.of(spec.commandLine());
+        terminal.out().println("Wrote " + scenario + ", and " + SCHEMA + " for editors. Run it:");
+        terminal.out().println("  anachron run " + Shell.quoted(scenario.toString()));
+    }
+
+    private void protocol() throws CannotWriteException {
         if (Protocols.known().stream().anyMatch(other -> other.name().equals(name))) {
             throw usage("there is a protocol '" + name + "' already; expected another name");
         }
@@ -83,7 +121,6 @@ final class NewCommand implements Callable<Integer> {
         terminal.out()
                 .println("  anachron run " + Shell.quoted(scenario.toString()) + " --with "
                         + Shell.quoted(source.toString()));
-        return Exit.OK;
     }
 
     private ParameterException usage(String why) {

@@ -1,5 +1,6 @@
 package dev.anachron.cli;
 
+import java.util.Optional;
 import dev.anachron.library.OwnProtocols;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
@@ -53,6 +54,12 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Print result.json and nothing else.")
     boolean json;
+
+    @Option(
+            names = "--details",
+            description = "Print the verdicts, expectations, hash and stories of every variant, in"
+                    + " place of the summary.")
+    boolean details;
 
     @Option(names = "--no-report", description = "Write neither report.html nor charts.")
     boolean noReport;
@@ -158,9 +165,8 @@ final class RunCommand implements Callable<Integer> {
             throws CannotWriteException, UnknownScenarioException, InvalidScenarioException {
         Path folder = folder(loaded);
         String request = noReport ? "" : arguments.request(loaded.scenario().seed());
-        if (!json) {
-            tell(report); // the answers first: drawing the pictures takes longer than finding them
-        }
+        // The results come first: drawing the pictures takes longer than finding them.
+        Optional<ShortTranscript> summary = json ? Optional.empty() : tell(report);
         headline.works("writing the result");
         if (noReport) {
             ResultWriter.write(report, loaded, request, folder, Rendering.NOTHING);
@@ -174,6 +180,7 @@ final class RunCommand implements Callable<Integer> {
             terminal().out().println("Result: " + folder);
         }
         present(folder.resolve("report.html"));
+        summary.ifPresent(ShortTranscript::printAnswer);
         return switch (Judgement.outcome(report)) {
             case MET -> Exit.OK;
             case NOT_MET -> Exit.NOT_MET;
@@ -199,12 +206,19 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(Report report) {
-        new Transcript(terminal()).print(report);
+    /** Prints the results. Returns the summary, whose answer is printed last; empty with {@code --details}. */
+    private Optional<ShortTranscript> tell(Report report) {
+        Optional<ShortTranscript> summary = details
+                ? Optional.empty()
+                : Optional.of(new ShortTranscript(terminal(), report.withSets(arguments.sets)));
+        summary.ifPresentOrElse(
+                ShortTranscript::print,
+                () -> new Transcript(terminal(), Layout.unlimited(terminal())).print(report));
         terminal().out().flush();
         if (!OwnProtocols.inUse().isEmpty() && notesNothing(report)) {
             spec.commandLine().getErr().println(NO_FACTS);
         }
+        return summary;
     }
 
     private static boolean notesNothing(Report report) {

@@ -1,5 +1,9 @@
 package dev.anachron.cli;
 
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import dev.anachron.library.Library;
+import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +17,35 @@ import picocli.CommandLine.Help.Ansi;
  * into the packages.
  */
 final class ShellFiles {
+    private static final String SCENARIO = "SCENARIO";
+
     private ShellFiles() {}
 
     /** Writes both files into the folder that is the only argument. */
     public static void main(String[] folder) throws IOException {
-        CommandLine all = Main.commandLine();
         Path out = Files.createDirectories(Path.of(folder[0]));
-        Files.writeString(out.resolve("anachron.1"), manPage(all));
-        Files.writeString(out.resolve("anachron"), AutoComplete.bash("anachron", all));
+        Files.writeString(out.resolve("anachron.1"), manPage(Main.commandLine()));
+        Files.writeString(out.resolve("anachron"), completion());
+    }
+
+    /** Every parameter that takes a scenario completes the names of the catalogue, or else files. */
+    static String completion() {
+        CommandLine all = Main.commandLine();
+        List<String> names = new Library().names();
+        for (CommandLine command : all.getSubcommands().values()) {
+            CommandSpec spec = command.getCommandSpec();
+            for (PositionalParamSpec one : List.copyOf(spec.positionalParameters())) {
+                if (one.paramLabel().equals(SCENARIO)) {
+                    spec.remove(one)
+                            .addPositional(
+                                    one.toBuilder().completionCandidates(names).build());
+                }
+            }
+        }
+        // picocli switches off Bash's own completion of files, which is needed if no name fits.
+        String candidates = "\"${" + SCENARIO + "_pos_param_args[@]}\" )";
+        return AutoComplete.bash("anachron", all)
+                .replace(candidates, candidates + "; type compopt &>/dev/null && compopt -o default");
     }
 
     static String manPage(CommandLine all) {

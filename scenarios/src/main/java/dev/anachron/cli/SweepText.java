@@ -1,7 +1,15 @@
 package dev.anachron.cli;
 
+import dev.anachron.check.txn.Isolation;
+import dev.anachron.check.lattice.Lattice;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.Set;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.ArrayList;
 import dev.anachron.page.SweepView;
-import dev.anachron.sweep.Share;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.Came;
@@ -14,6 +22,17 @@ import java.util.stream.Collectors;
 /** Prints the results of a sweep. */
 final class SweepText {
     private static final int SEEDS_SHOWN = 8;
+
+    /** The name in the row of a variant that broke nothing. */
+    private static final String ANY = "any promise";
+
+    /** The numbers of runs in which a promise broke, and in which it was undecided. */
+    private record Frequency(long violated, long undecided) {
+        static Frequency of(Tally tally, String promise) {
+            Seeds open = tally.undecided().get(promise);
+            return new Frequency(tally.violated(promise).count(), open == null ? 0 : open.count());
+        }
+    }
 
     private final Terminal terminal;
     private final Summary summary;
@@ -33,12 +52,13 @@ final class SweepText {
         terminal.out()
                 .println(terminal.bold(summary.design().scenario()) + ", seeds " + page.seeds()
                         + ": " + page.runs() + " runs, Anachron " + page.version());
-        for (SweepView.Promise one : page.promises()) {
-            String promise = one.name();
-            terminal.out().println();
-            terminal.out().println(terminal.bold(promise) + " broken by");
-            breakers(promise);
-        }
+        terminal.out().println();
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(Stream.of("variant", "runs (95 % interval)", "broke")
+                .map(terminal::faint)
+                .toList());
+        summary.tallies().forEach(tally -> rows.addAll(rows(tally)));
+        Layout.wrapping(terminal).table(rows);
         expectations();
         failures();
         summary.idle()
@@ -50,28 +70,53 @@ final class SweepText {
         terminal.out().println("Report: " + folder.resolve("report.html"));
     }
 
-    private void breakers(String promise) {
-        double others = 0;
-        for (Tally tally : summary.tallies()) {
-            Share share = tally.violated(promise);
-            if (share.count() > 0 || tally.undecided().containsKey(promise)) {
-                terminal.out()
-                        .println("  " + padded(tally) + "  " + SweepView.said(tally, promise));
-            } else {
-                others = Math.max(others, share.high());
-            }
+    /** A row for each frequency with which promises broke, the greatest first. */
+    private List<List<String>> rows(Tally tally) {
+        Set<String> promises = new TreeSet<>(tally.violated().keySet());
+        promises.addAll(tally.undecided().keySet());
+        Map<Frequency, List<String>> alike = promises.stream()
+                .sorted(Comparator.comparingLong(promise -> -tally.violated(promise).count()))
+                .collect(Collectors.groupingBy(
+                        promise -> Frequency.of(tally, promise),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        String title = terminal.bold(tally.cell().title());
+        if (alike.isEmpty()) {
+            return List.of(List.of(title, SweepView.said(tally, ANY), ANY));
         }
-        if (others > 0) {
-            terminal.out()
-                    .println("  "
-                            + terminal.faint(
-                                    "the others never (0 % to " + SweepView.percent(others) + ")"));
+        List<List<String>> rows = new ArrayList<>();
+        for (List<String> same : alike.values()) {
+            rows.add(List.of(
+                    rows.isEmpty() ? title : "",
+                    SweepView.said(tally, same.get(0)),
+                    folded(same, tally)));
         }
+        return rows;
+    }
+
+    /**
+     * The names of promises that broke equally often. One that implies another of them broke in the same runs, so it is
+     * only counted, unless the scenario names it.
+     */
+    private static String folded(List<String> promises, Tally tally) {
+        Set<String> expected = tally.cell().expectations().stream()
+                .map(one -> one.written().subject())
+                .collect(Collectors.toSet());
+        List<String> named = promises.stream()
+                .filter(one -> expected.contains(one)
+                        || promises.stream().noneMatch(other -> implies(one, other)))
+                .toList();
+        int more = promises.size() - named.size();
+        return String.join(", ", named) + (more == 0 ? "" : " and " + more + " stronger");
+    }
+
+    private static boolean implies(String strong, String weak) {
+        return Stream.of(Lattice.MAP, Isolation.MAP)
+                .anyMatch(map -> map.has(strong) && map.implied(strong).contains(weak));
     }
 
     private String padded(Tally tally) {
-        String title = tally.cell().title();
-        return title + " ".repeat(width - title.length());
+        return Layout.padded(tally.cell().title(), width);
     }
 
     private void expectations() {

@@ -1,5 +1,6 @@
 package dev.anachron.cli;
 
+import dev.anachron.page.ReportSummary.Story;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -37,15 +38,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints the results of a run. */
+/** Prints all results of a run. {@link ShortTranscript} prints some of its parts. */
 final class Transcript {
     /** The width of the left column, whose longest text is {@code as expected}. */
     private static final int WIDTH = 11;
 
     private final Terminal terminal;
+    private final Layout layout;
 
-    Transcript(Terminal terminal) {
+    /** A line with a word in the left column. */
+    record Field(String name, String text) {}
+
+    Transcript(Terminal terminal, Layout layout) {
         this.terminal = terminal;
+        this.layout = layout;
     }
 
     void print(Report report) {
@@ -59,9 +65,7 @@ final class Transcript {
 
     private void variant(Judged judged) {
         line(terminal.bold(judged.variant().name()) + changes(judged));
-        if (!judged.variant().story().isEmpty()) {
-            judged.variant().story().strip().lines().forEach(line -> line("  " + line));
-        }
+        judged.variant().story().strip().lines().forEach(line -> line("  " + line));
         drawn(judged.variant().drawn());
         String placement = Placement.text(judged.run());
         if (!placement.isEmpty()) {
@@ -76,24 +80,40 @@ final class Transcript {
             field("stale reads", staleReads(judged.measure("stale-reads")));
         }
         sides(judged);
-        littleDone(judged.run().history());
+        littleDone(judged.run().history()).ifPresent(this::field);
         freshReads(judged);
         expectations(judged);
         published(judged);
-        if (!judged.vacuity().isEmpty()) {
-            field("vacuous", terminal.doubtful(String.join("; ", judged.vacuity())));
-        }
-        if (!judged.inVain().isEmpty()) {
-            field("no effect", terminal.doubtful(judged.inVain()));
-        }
-        if (judged.blame() != null) {
-            field("to blame", judged.blame().promise() + ": " + BlameText.of(judged.blame()));
-        }
-        if (judged.odds().known()) {
-            odds(judged.odds());
-        }
+        faults(judged).forEach(this::field);
         field("trace", judged.run().trace().hash());
         reasons(judged);
+    }
+
+
+    /** The warnings about a run, and the results of {@code --blame} and {@code --odds}. */
+    List<Field> remarks(Judged judged) {
+        return Stream.concat(littleDone(judged.run().history()).stream(), faults(judged).stream())
+                .toList();
+    }
+
+    /** The lines about faults that had no effect, or that a violation needs. */
+    private List<Field> faults(Judged judged) {
+        List<Field> fields = new ArrayList<>();
+        if (!judged.vacuity().isEmpty()) {
+            fields.add(
+                    new Field("vacuous", terminal.doubtful(String.join("; ", judged.vacuity()))));
+        }
+        if (!judged.inVain().isEmpty()) {
+            fields.add(new Field("no effect", terminal.doubtful(judged.inVain())));
+        }
+        if (judged.blame() != null) {
+            fields.add(new Field(
+                    "to blame", judged.blame().promise() + ": " + BlameText.of(judged.blame())));
+        }
+        if (judged.odds().known()) {
+            fields.addAll(odds(judged.odds()));
+        }
+        return fields;
     }
 
     private void sides(Judged judged) {
@@ -102,23 +122,24 @@ final class Transcript {
                         .forEach(side -> field("each side", cut.when() + ": " + side.text())));
     }
 
-    private void odds(Odds odds) {
+    private static List<Field> odds(Odds odds) {
         Share first = odds.points().get(0).violated();
-        field(
+        Field chance = new Field(
                 "chance",
                 odds.promise() + ": of " + first.of()
                         + " courses that chance could take from the start on, " + first.count()
                         + " lead to it");
-        odds.turns()
-                .forEach(turn -> field(
+        Stream<Field> turns = odds.turns().stream()
+                .map(turn -> new Field(
                         "decided", SimTime.text(turn.before().atNanos()) + " " + turn.text()));
+        return Stream.concat(Stream.of(chance), turns).toList();
     }
 
     /**
      * Prints the reasons for violations, except those that follow from the violation of a weaker
      * model or are undecided for the same reason.
      */
-    private void reasons(Judged judged) {
+    void reasons(Judged judged) {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
         judged.findings().forEach(finding -> verdicts.put(finding.checker(), finding.verdict()));
         Set<String> open = new LinkedHashSet<>();
@@ -174,7 +195,7 @@ final class Transcript {
         }
     }
 
-    private static String changes(Judged judged) {
+    static String changes(Judged judged) {
         String changes = String.join("; ", judged.variant().changes());
         return changes.isEmpty() ? "" : " (" + changes + ")";
     }
@@ -212,14 +233,15 @@ final class Transcript {
                         : " and " + more + (more == 1 ? " stronger level" : " stronger levels"));
     }
 
-    /** Prints a remark if few operations succeeded, since such a run easily keeps every promise. */
-    private void littleDone(History history) {
+    /** A remark if few operations succeeded, since such a run easily keeps every promise. */
+    private Optional<Field> littleDone(History history) {
         int all = history.operations().size();
         long done = history.count(Outcome.OK);
-        if (5 * done < all) {
-            String few = done == 0 ? "none" : "only " + done;
-            field("operations", terminal.doubtful(few + " of " + all + " succeeded"));
-        }
+        String few = done == 0 ? "none" : "only " + done;
+        return 5 * done < all
+                ? Optional.of(
+                        new Field("operations", terminal.doubtful(few + " of " + all + " succeeded")))
+                : Optional.empty();
     }
 
     /** Prints the time until writes are visible, if it was measured. */
@@ -254,11 +276,11 @@ final class Transcript {
         Verdict verdict = alike.get(0).verdict();
         String word = coloured(verdict.status(), Judgement.word(verdict.status()));
         String names = alike.stream().map(Finding::checker).collect(Collectors.joining(", "));
-        line("  " + names + " " + word + ": " + verdict.reason());
+        layout.line("  ", names + " " + word + ": " + verdict.reason());
     }
 
     /** Prints the steps of a run that has no story. */
-    private void stepByStep(Judged judged) {
+    void stepByStep(Judged judged) {
         List<Told> steps = Steps.of(judged);
         if (!steps.isEmpty()) {
             line("  step by step:");
@@ -272,14 +294,24 @@ final class Transcript {
         steps(captions ? Steps.among(story, judged) : story);
     }
 
+    /** Prints one violation with its story and the author's notes. */
+    void story(Judged judged, Story story) {
+        layout.line("  ", story.finding().checker() + ": " + story.finding().verdict().reason());
+        steps(Steps.among(told(story.steps()), judged));
+    }
+
     private static List<Told> story(Judged judged, Finding finding) {
-        return judged.story(finding).stream()
+        return told(judged.story(finding));
+    }
+
+    private static List<Told> told(List<Verdict.Evidence> steps) {
+        return steps.stream()
                 .map(step -> new Told(step.atNanos(), step.operation(), "", step.text()))
                 .toList();
     }
 
     private void steps(List<Told> steps) {
-        steps.forEach(step -> line("    " + SimTime.moment(step.atNanos()) + "  " + step.text()));
+        steps.forEach(step -> layout.line("    " + SimTime.moment(step.atNanos()) + "  ", step.text()));
     }
 
     private void expectations(Judged judged) {
@@ -290,6 +322,10 @@ final class Transcript {
         if (!met.isEmpty()) {
             field("as expected", met);
         }
+        unmet(judged);
+    }
+
+    void unmet(Judged judged) {
         for (Met one : judged.expectations()) {
             if (!one.met()) {
                 String text = "expected " + one.expectation().text() + ", but " + came(judged, one);
@@ -343,7 +379,7 @@ final class Transcript {
                 : expectation.subject() + " " + met.measured();
     }
 
-    private String conclusion(Report report) {
+    String conclusion(Report report) {
         long all = report.variants().stream()
                 .mapToLong(v -> v.expectations().size())
                 .sum();
@@ -371,10 +407,14 @@ final class Transcript {
     }
 
     private void field(String name, String text) {
-        line("  " + name + " ".repeat(Math.max(0, WIDTH - name.length())) + "  " + text);
+        layout.line("  " + Layout.padded(name, WIDTH) + "  ", text);
+    }
+
+    void field(Field field) {
+        field(field.name(), field.text());
     }
 
     private void line(String text) {
-        terminal.out().println(text);
+        layout.line(text);
     }
 }

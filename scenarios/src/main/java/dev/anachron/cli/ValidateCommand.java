@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 final class ValidateCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
-            paramLabel = "FILE",
+            paramLabel = "SCENARIO",
             description = "YAML files, or names from 'anachron list'.")
     List<String> files;
 

@@ -1,5 +1,7 @@
 package dev.anachron.cli;
 
+import static dev.anachron.cli.Layout.padded;
+import dev.anachron.run.HistoryJudgement;
 import static dev.anachron.check.register.ReadsOfRegisters.notJudged;
 
 import dev.anachron.base.Digits;
@@ -76,7 +78,13 @@ final class VerdictText {
         this.lines = read.transactions()::line;
     }
 
-    void print(List<Finding> findings) {
+    /**
+     * Prints the verdict, then all findings.
+     *
+     * @param deciding the findings that decide the exit code
+     */
+    void print(List<Finding> findings, List<Finding> deciding) {
+        line(conclusion(deciding));
         line(terminal.bold(Terminal.harmless(file)) + ": " + contents);
         if (remark != null) {
             line(remark);
@@ -90,14 +98,8 @@ final class VerdictText {
         map(verdicts);
         legend(findings);
         if (mapped(verdicts)) {
-            List<String> strongest = levels.strongest(verdicts, verdict -> !notJudged(verdict));
-            boolean open = verdicts.values().stream()
-                    .anyMatch(verdict -> verdict.status() == Status.UNKNOWN);
-            String held = strongest.isEmpty()
-                    ? open ? "not known" : "none"
-                    : String.join(", ", strongest);
             line("");
-            line("Strongest that held: " + held + ".");
+            line("Strongest that held: " + strongest(verdicts) + ".");
         }
         findings.stream()
                 .filter(finding -> finding.checker().equals(NothingLost.NAME))
@@ -112,6 +114,38 @@ final class VerdictText {
                         .add(finding));
         byReason.values().forEach(this::reasons);
         consequences(findings, verdicts);
+    }
+
+    private String conclusion(List<Finding> deciding) {
+        Status worst = HistoryJudgement.worst(deciding);
+        List<Finding> named = deciding.stream()
+                .filter(finding -> HistoryJudgement.status(finding) == worst)
+                .toList();
+        String names = listed(named.stream().map(Finding::checker).toList());
+        boolean one = named.size() == 1;
+        boolean tested = named.stream().anyMatch(finding -> finding.verdict().tested());
+        return switch (worst) {
+            case VALID ->
+                terminal.good("Valid") + ": " + names + (one ? " holds" : " hold")
+                        + (tested ? "." : ", untested.");
+            case INVALID ->
+                terminal.bad("Invalid") + ": " + names + (one ? " is" : " are") + " violated.";
+            case UNKNOWN -> terminal.doubtful("Undecided") + ": " + names + " may hold or not.";
+        };
+    }
+
+    private String strongest(Map<String, Verdict> verdicts) {
+        List<String> strongest =
+                levels.strongest(verdicts, verdict -> verdict.tested() && !notJudged(verdict));
+        if (!strongest.isEmpty()) {
+            return String.join(", ", strongest);
+        }
+        if (verdicts.values().stream().anyMatch(verdict -> verdict.status() == Status.UNKNOWN)) {
+            return "not known";
+        }
+        return verdicts.values().stream().anyMatch(VerdictText::untested)
+                ? "none that was tested"
+                : "none";
     }
 
     /**
@@ -278,9 +312,6 @@ final class VerdictText {
         return line > 0 ? "line " + line : levels == Isolation.MAP ? "no line" : "at first";
     }
 
-    private static String padded(String text, int width) {
-        return text + " ".repeat(Math.max(0, width - text.length()));
-    }
 
     private void line(String text) {
         terminal.out().println(text);

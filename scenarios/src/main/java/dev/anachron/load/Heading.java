@@ -7,9 +7,10 @@ import java.util.List;
  *
  * @param name the name for the command line
  * @param question the question that it answers
+ * @param story its introduction; may be empty
  * @param tags the words by which it can be selected
  */
-public record Heading(String name, String question, List<String> tags) {
+public record Heading(String name, String question, String story, List<String> tags) {
     public Heading {
         tags = List.copyOf(tags);
     }

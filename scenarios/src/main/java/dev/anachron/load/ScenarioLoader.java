@@ -93,7 +93,7 @@ public final class ScenarioLoader {
                 new ScenarioLoader(source, Overrides.NONE, Catalogues.standard()).parsed(problems);
         Fields top = Fields.of(root, "a scenario", ScenarioReader.KEYS, problems);
         ScenarioReader head = new ScenarioReader(Objects.requireNonNull(top));
-        Heading heading = new Heading(head.name(), head.text("question"), head.tags());
+        Heading heading = new Heading(head.name(), head.text("question"), head.text("story"), head.tags());
         problems.throwIfAny();
         return heading;
     }

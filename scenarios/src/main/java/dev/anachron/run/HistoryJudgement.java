@@ -93,13 +93,14 @@ public final class HistoryJudgement {
                 : new Finding(kept.name(), kept.promise(), kept.check(Dossier.of(history)));
     }
 
+
     /**
-     * The worst verdict among the requested models. If none was requested, that of a store that
-     * only converges if there is one, otherwise that of {@link #USUAL}.
+     * The findings of the requested models. If none was requested, that of a store that only converges if there is one,
+     * otherwise that of {@link #USUAL}.
      *
      * @param asked the requested models
      */
-    public static Status outcome(List<Finding> findings, List<String> asked) {
+    public static List<Finding> deciding(List<Finding> findings, List<String> asked) {
         String usual = findings.stream().anyMatch(one -> one.checker().equals(NothingLost.NAME))
                 ? NothingLost.NAME
                 : USUAL;
@@ -107,10 +108,20 @@ public final class HistoryJudgement {
                 .filter(finding -> asked.isEmpty()
                         ? finding.checker().equals(usual)
                         : asked.contains(finding.checker()))
-                .map(finding -> ReadsOfRegisters.notJudged(finding.verdict())
-                        ? Status.UNKNOWN
-                        : finding.verdict().status())
+                .toList();
+    }
+
+    public static Status worst(List<Finding> findings) {
+        return findings.stream()
+                .map(HistoryJudgement::status)
                 .max(Status::compareTo)
                 .orElse(Status.UNKNOWN);
+    }
+
+    /** A promise that was not judged counts as undecided. */
+    public static Status status(Finding finding) {
+        return ReadsOfRegisters.notJudged(finding.verdict())
+                ? Status.UNKNOWN
+                : finding.verdict().status();
     }
 }

@@ -114,17 +114,16 @@ public final class TransactionJudgement {
     }
 
     /**
-     * The worst verdict among the requested levels. If none was requested, that of {@link #USUAL},
-     * or of all promises for a bank.
+     * The findings of the requested levels. If none was requested, that of {@link #USUAL}, or those of all promises for a
+     * bank.
      */
-    public static Status outcome(Transactions history, List<Finding> findings, List<String> asked) {
+    public static List<Finding> deciding(
+            Transactions history, List<Finding> findings, List<String> asked) {
         String level = history.timed() ? USUAL : UNTIMED;
         boolean usual = findings.stream().anyMatch(finding -> finding.checker().equals(level));
         return findings.stream()
                 .filter(finding ->
                         !asked.isEmpty() || !usual || finding.checker().equals(level))
-                .map(finding -> finding.verdict().status())
-                .max(Status::compareTo)
-                .orElse(Status.UNKNOWN);
+                .toList();
     }
 }

@@ -53,8 +53,8 @@ class StoryCasesTest {
         """)
     void aRun(String scenario, @Nullable String seed, String said, String unsaid) {
         Ran ran = seed == null
-                ? ran("run", scenario, "--no-report")
-                : ran("run", scenario, "--no-report", "--seed", seed);
+                ? ran("run", scenario, "--details", "--no-report")
+                : ran("run", scenario, "--details", "--no-report", "--seed", seed);
 
         assertThat(ran.out()).contains(said.split(" & ")).doesNotContain(unsaid);
     }
@@ -64,7 +64,7 @@ class StoryCasesTest {
         String told = ran(
                         "run",
                         "outage-sleeping-voter",
-                        "--no-report",
+                        "--details", "--no-report",
                         "--set",
                         "faults.3={ at: 1100ms, crash: n1 }")
                 .out();
@@ -77,7 +77,7 @@ class StoryCasesTest {
     /** The first verdict that is printed is not the first that named a transaction. */
     @Test
     void aVerdictAndItsStoryUseTheSameNumbers() {
-        assertThat(ran("run", "two-anomalies", "--no-report").out())
+        assertThat(ran("run", "two-anomalies", "--details", "--no-report").out())
                 .contains(
                         "T4 saw T3's write a2=104",
                         "T3 (c1) wrote a2=104.",
@@ -87,7 +87,7 @@ class StoryCasesTest {
 
     @Test
     void aStepIsToldOnce() {
-        assertThat(ran("run", "discovery", "--no-report").out()).containsOnlyOnce("s1 paused.");
+        assertThat(ran("run", "discovery", "--details", "--no-report").out()).containsOnlyOnce("s1 paused.");
     }
 
     @Test

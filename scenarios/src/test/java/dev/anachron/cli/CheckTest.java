@@ -91,13 +91,15 @@ class CheckTest {
     }
 
     @Test
-    void whatHeldUntestedHeld() throws IOException {
-        Ran ran = check(STALE.replace("read, :value nil}\n{:process 1", "read}\n{:process 1")
-                .replace(":ok, :f :read, :value nil", ":ok, :f :read, :value 1"));
+    void whatHeldUntestedIsValidButNotAmongTheStrongest() throws IOException {
+        Ran ran = check("""
+                {:process 0 :type :invoke :f :write :value 1}
+                {:process 0 :type :ok :f :write :value 1}
+                """);
         assertThat(ran.code()).isZero();
         assertThat(ran.out())
-                .contains(
-                        "holds, untested", "untested: kept", "Strongest that held: linearizable.");
+                .startsWith("Valid: linearizable holds, untested.")
+                .contains("untested: kept", "Strongest that held: none that was tested.");
     }
 
     @Test
@@ -175,7 +177,9 @@ class CheckTest {
                 {:process 2 :type :ok :f :cas :value [1 3]}
                 """);
         assertThat(ran.out())
-                .contains("regular                    not judged", "Strongest that held: causal")
+                .startsWith("Invalid: linearizable is violated.")
+                .contains("regular                    not judged")
+                .doesNotContainPattern("Strongest that held: .*(regular|safe)")
                 .contains("p2 cas x=[1 3] → true, which found p0's write x=1");
     }
 

@@ -73,7 +73,7 @@ class EveryScenarioTest {
         WholeCatalogue.assertFine(scenario, ran(scenario));
     }
 
-    /** Its transcript is as it was; {@link Transcripts} says how to rewrite it. */
+    /** Its transcript with {@code --details} is as it was; {@link Transcripts} says how to rewrite it. */
     @ParameterizedTest
     @MethodSource("scenarios")
     void itTellsItsStoryAndItsFilesAgree(String scenario, @TempDir Path whole) throws Exception {
@@ -81,7 +81,7 @@ class EveryScenarioTest {
         Path result = here.resolve(scenario);
         if (WholeCatalogue.isInPart(scenario)) {
             result = whole.resolve(scenario);
-            ran = Ran.of("run", scenario, "--no-report", "--out", result.toString());
+            ran = Ran.of("run", scenario, "--details", "--no-report", "--out", result.toString());
         }
         String said = Transcripts.said(
                         "anachron run " + scenario + " --no-report --out result", ran)

@@ -11,7 +11,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code anachron new protocol} writes runs, holds, and breaks where it says so. */
+/** What {@code anachron new} writes runs, holds, and breaks where it says so. */
 class NewCommandTest {
     @TempDir
     Path folder;
@@ -43,6 +43,7 @@ class NewCommandTest {
                 scenario.toString(),
                 "--with",
                 source.toString(),
+                "--details",
                 "--no-report",
                 "--out",
                 out);
@@ -57,6 +58,7 @@ class NewCommandTest {
                 scenario.toString(),
                 "--with",
                 source.toString(),
+                "--details",
                 "--no-report",
                 "--out",
                 out,
@@ -67,6 +69,18 @@ class NewCommandTest {
         assertThat(said)
                 .as("a node that starts when the run ends still has its disk")
                 .doesNotContain("violated");
+    }
+
+    @Test
+    void theNewScenarioRunsAndNamesItsSchema() throws Exception {
+        assertThat(anachron("new", "scenario", "--out", folder.toString())).as(said).isZero();
+        Path scenario = folder.resolve("my-scenario.yaml");
+        String[] modeline = Files.readAllLines(scenario).get(0).split("=", 2);
+        assertThat(modeline[0]).isEqualTo("# yaml-language-server: $schema");
+        assertThat(folder.resolve(modeline[1])).content().contains("election-timeout");
+        String out = folder.resolve("out").toString();
+        assertThat(anachron("run", scenario.toString(), "--no-report", "--out", out)).isZero();
+        assertThat(said).contains("4 of 4 expectations met.").doesNotContain("notice", "vacuous");
     }
 
     @Test
@@ -92,11 +106,13 @@ class NewCommandTest {
     @Test
     void nothingIsOverwritten() {
         assertThat(create("protocol", "again")).isZero();
+        assertThat(create("scenario", "again")).isZero();
         for (List<String> one : List.of(
                 List.of("protocol", "again", "there is '" + folder.resolve("again") + "' already"),
                 List.of("protocol", "raft", "there is a protocol 'raft' already"),
                 List.of("protocol", "My Store", "'My Store' is no name of a protocol"),
-                List.of("scenario", "x", "expected anachron new protocol NAME"))) {
+                List.of("scenario", "again", "again.yaml' already"),
+                List.of("senario", "x", "did you mean 'scenario'?"))) {
             assertThat(create(one.get(0), one.get(1))).isEqualTo(2);
             assertThat(said).contains(one.get(2));
         }

@@ -61,7 +61,7 @@ class OwnProtocolsTest {
 
     @Test
     void itRunsAndIsExplained() {
-        assertThat(anachron("run", scenario.toString(), "--no-report", "--out", out()))
+        assertThat(anachron("run", scenario.toString(), "--details", "--no-report", "--out", out()))
                 .isZero();
         assertThat(said)
                 .contains("n1 became primary in epoch 1.")

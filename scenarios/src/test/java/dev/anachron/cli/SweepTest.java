@@ -84,8 +84,8 @@ class SweepTest {
         assertThat(ran.code()).as(ran.err()).isZero();
         assertThat(ran.out())
                 .contains("cut-off, seeds 1..12: 24 runs")
-                .contains("linearizable broken by\n  base")
-                .contains("the others never (0 % to 24.2 %)")
+                .containsPattern("\nbase +\\d+ of 12: .* linearizable")
+                .containsPattern("\nread-index +0 of 12: 0 % \\(0 % to 24.2 %\\) +any promise")
                 .contains("expected: 3 of 3 expectations met");
         assertThat(files("a"))
                 .containsOnlyKeys("report.html", "scenario.yaml", "summary.json", "sweep.jsonl");

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What commands print; {@link EveryScenarioTest} has what {@code run} prints for each scenario of the catalogue.
+ * What commands print; {@link EveryScenarioTest} has what {@code run --details} prints for each scenario of the catalogue.
  * {@link Transcripts} says how to rewrite the texts.
  */
 class TranscriptsTest {
@@ -52,7 +52,23 @@ class TranscriptsTest {
                         "export-test --help",
                         "test --help",
                         "bench --help"),
-                golden("list", "list", "list --tag session", "list --tag nothing", "list --json"),
+                golden(
+                        "summary",
+                        "run dethroned-leader --no-report --out result",
+                        "run write-skew --no-report --out set/a",
+                        "run alice-g --no-report --out set/b",
+                        "run good.yaml --no-report --out set/c",
+                        "run idle.yaml --no-report --out set/d",
+                        "run vain.yaml --no-report --out set/e",
+                        "run monotonic-reads --variant roaming --blame --no-report --out set/f"),
+                golden(
+                        "list",
+                        "list",
+                        "list --tag session",
+                        "list --tag nothing",
+                        "list lock",
+                        "list xylophone",
+                        "list --json"),
                 golden(
                         "misspelt",
                         "rnu dethroned-leader",
@@ -94,11 +110,11 @@ class TranscriptsTest {
                 golden("validate", "validate good.yaml bad.yaml nowhere.yaml monotonic-reads"),
                 golden(
                         "set",
-                        "run dethroned-leader --variant local --no-report --out set"
+                        "run dethroned-leader --variant local --details --no-report --out set"
                                 + " --set cluster.settings.reads=read-index"),
                 golden(
                         "replay",
-                        "run good.yaml --no-report --out result",
+                        "run good.yaml --details --no-report --out result",
                         "replay result",
                         "replay result/result.json",
                         "edit result/result.json",
@@ -108,13 +124,13 @@ class TranscriptsTest {
                         "replay result"),
                 golden(
                         "out",
-                        "run good.yaml --no-report --out result",
-                        "run good.yaml --no-report --out result --seed 4",
-                        "run monotonic-reads --no-report --out result",
-                        "run good.yaml --no-report --out .",
-                        "run good.yaml --no-report --out good.yaml"),
-                golden("vacuous", "run idle.yaml --no-report --out result"),
-                golden("no-effect", "run vain.yaml --no-report --out result"),
+                        "run good.yaml --details --no-report --out result",
+                        "run good.yaml --details --no-report --out result --seed 4",
+                        "run monotonic-reads --details --no-report --out result",
+                        "run good.yaml --details --no-report --out .",
+                        "run good.yaml --details --no-report --out good.yaml"),
+                golden("vacuous", "run idle.yaml --details --no-report --out result"),
+                golden("no-effect", "run vain.yaml --details --no-report --out result"),
                 golden(
                         "check",
                         "check " + HISTORIES + "register-stale.edn",
@@ -126,7 +142,7 @@ class TranscriptsTest {
                         "check " + HISTORIES + "counter.edn --level linearisable",
                         "check " + HISTORIES + "mutex.edn --budget 0",
                         "check " + HISTORIES + "counter.edn --initial [",
-                        "run good.yaml --no-report --out result",
+                        "run good.yaml --details --no-report --out result",
                         "check result",
                         "check result --variant other",
                         "check " + HISTORIES + "register.edn --variant other",
@@ -135,7 +151,7 @@ class TranscriptsTest {
                         "check good.yaml"),
                 golden(
                         "export",
-                        "run good.yaml --no-report --out result",
+                        "run good.yaml --details --no-report --out result",
                         "export result --format plume",
                         "export result --format csv --out set",
                         "export result --format chrome",
@@ -147,10 +163,10 @@ class TranscriptsTest {
                         "export result --format csv --out set"),
                 golden(
                         "test",
-                        "run good.yaml --no-report --out result",
+                        "run good.yaml --details --no-report --out result",
                         "export-test result --out set/small",
                         "test set",
-                        "run good.yaml --no-report --out result --seed 4",
+                        "run good.yaml --details --no-report --out result --seed 4",
                         "export-test result --out set/four",
                         "edit set/four/expected.json",
                         "test set",
@@ -169,13 +185,13 @@ class TranscriptsTest {
                         "bench --seconds -1"),
                 golden(
                         "compare",
-                        "run good.yaml --no-report --out result",
+                        "run good.yaml --details --no-report --out result",
                         "compare result",
                         "compare result result/result.json",
-                        "run good.yaml --no-report --out set",
+                        "run good.yaml --details --no-report --out set",
                         "edit set/result.json",
                         "compare result set",
-                        "run good.yaml --no-report --out set --seed 4 --set clients.c1.rate=10/s",
+                        "run good.yaml --details --no-report --out set --seed 4 --set clients.c1.rate=10/s",
                         "compare result set",
                         "cut set/trace.jsonl",
                         "compare result set",
@@ -191,7 +207,7 @@ class TranscriptsTest {
                         "compare --twin monotonic-reads --set clints.c1.rate=30/s"),
                 golden(
                         "compare-variants",
-                        "run dethroned-leader --no-report --out result",
+                        "run dethroned-leader --details --no-report --out result",
                         "compare result",
                         "check result/lease"));
     }

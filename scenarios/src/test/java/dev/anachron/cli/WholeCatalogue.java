@@ -51,7 +51,7 @@ final class WholeCatalogue {
 
     /** Into a folder of its own name. */
     static Ran run(String scenario, Path out) {
-        List<String> words = new ArrayList<>(List.of("run", scenario));
+        List<String> words = new ArrayList<>(List.of("run", scenario, "--details"));
         words.addAll(List.of("--charts", DRAWN.contains(scenario) ? "all" : "none"));
         words.addAll(List.of("--out", out.resolve(scenario).toString()));
         if (isInPart(scenario)) {

@@ -73,8 +73,8 @@ class ReadmeTest {
         assertMet(tickets);
         Path file = Files.writeString(folder.resolve("tickets.yaml"), tickets.text());
         String out = folder.resolve("out").toString();
-        assertThat(Ran.of("run", file.toString(), "--no-report", "--out", out).out())
-                .contains(block(guide, "text", "$ ./anachron run tickets.yaml\n")
+        assertThat(Ran.of("run", file.toString(), "--details", "--no-report", "--out", out).out())
+                .contains(block(guide, "text", "$ ./anachron run tickets.yaml --details\n")
                         .lines()
                         .skip(1)
                         .collect(Collectors.joining("\n")));
@@ -108,7 +108,7 @@ class ReadmeTest {
 
     @Test
     void theTranscriptIsTheOneTheProgramPrints() throws IOException {
-        String golden = Transcripts.read("run/dethroned-leader.txt");
+        String golden = Transcripts.read("commands/summary.txt");
         block(readme, "text", "$ ./anachron run")
                 .lines()
                 .skip(1)
@@ -130,7 +130,7 @@ class ReadmeTest {
                 .out();
         String guide = read(Path.of("../docs/guide/sweeps.md"));
         assertThat(guide).contains("./anachron sweep dethroned-leader --seeds 1..50 ");
-        assertThat(out).contains(block(guide, "text", "linearizable broken by"));
+        assertThat(out).contains(block(guide, "text", "variant "));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.anachron.load.knob;
 
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.Nearest;
 import dev.anachron.load.Problem;
 import dev.anachron.load.section.Limit;
@@ -24,7 +26,14 @@ import org.jspecify.annotations.Nullable;
 public final class KnobsReader {
     public static final String KEY = "knobs";
 
-    private static final List<String> KEYS = List.of("path", "label", "range", "choices", "unit");
+    public static final List<Key> DECLARED = List.of(
+            new Key("path", "The path of a value that the scenario has, for example faults.1.for."),
+            new Key("label", "The words beside the knob."),
+            new Key("range", "Both ends with their units, for example 250ms..8s."),
+            new Key("choices", Syntax.listOf(Syntax.any()), "The values to choose from, instead of a range."),
+            new Key("unit", "A word for what plain numbers count."));
+
+    private static final List<String> KEYS = Key.names(DECLARED);
     private static final int AT_MOST = Limit.KNOBS.most();
     private static final int CHOICES_AT_MOST = Limit.CHOICES.most();
 

@@ -1,5 +1,8 @@
 package dev.anachron.load.nemesis;
 
+import dev.anachron.load.yaml.Syntax.Defined;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Latency;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
@@ -22,19 +25,29 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code nemesis:}. */
 public final class NemesisReader {
-    public static final List<String> KEYS = List.of(
-            "from",
-            "havoc",
-            "kinds",
-            "every",
-            "lasts",
-            "at-once",
-            "survivors",
-            "heal",
-            "converge-within",
-            "swarm");
+    private static final List<String> HEALED = List.of("all", "core");
 
-    static final List<String> SWARM_KEYS = List.of("kinds", "nodes", "latency", "reads");
+    private static final List<Key> SWARM = List.of(
+            new Key("kinds", Syntax.flag(), "Whether each kind is switched on or off at random."),
+            new Key("nodes", Syntax.oneOrMore(Syntax.single()), "Numbers of nodes to choose from."),
+            new Key("latency", Syntax.oneOrMore(Defined.LATENCY), "Latencies of the network to choose from."),
+            new Key("reads", "A range for the share of reads, for example 10%..90%."));
+
+    public static final List<Key> DECLARED = List.of(
+            new Key("from", "The moment at which faults begin."),
+            new Key("havoc", "For how long faults are drawn."),
+            new Key("kinds", kindsSyntax(), "The kinds of faults: a list, or a map with their ranges."),
+            new Key("every", Defined.LATENCY, "The time from one fault to the next. Default: 500ms on average."),
+            new Key("lasts", "How long a fault lasts. Default: 100ms..2s."),
+            new Key("at-once", "The greatest number of faults at the same time. Default: 2."),
+            new Key("survivors", Syntax.suggesting(List.of(Nemesis.MAJORITY, Nemesis.ONE)), "How many nodes are always up and connected: majority, one or a number."),
+            new Key("heal", Syntax.oneOf(HEALED), "Whether all nodes are healed at the end, or only a majority."),
+            new Key("converge-within", "Expects the nodes to agree this soon after the last fault."),
+            new Key("swarm", Syntax.keys(SWARM), "Draws parts of the set-up, too."));
+
+    public static final List<String> KEYS = Key.names(DECLARED);
+
+    
 
     private static final Latency EVERY = Latency.exponential(500 * SimTime.MILLI, 0);
     private static final Span LASTS = new Span(100 * SimTime.MILLI, 2 * SimTime.SECOND);
@@ -77,7 +90,7 @@ public final class NemesisReader {
                 every == null ? EVERY : new LatencyReader(problems).read(every, EVERY),
                 fields.read("at-once", NemesisReader::atOnce, AT_ONCE),
                 fields.read("survivors", NemesisReader::survivors, Nemesis.MAJORITY),
-                fields.read("heal", Names.oneOf(List.of("all", "core")), "all").equals("core"),
+                fields.read("heal", Names.oneOf(HEALED), "all").equals("core"),
                 fields.find("converge-within") == null
                         ? null
                         : fields.read("converge-within", Quantities::positiveDuration, 1L),
@@ -121,8 +134,7 @@ public final class NemesisReader {
 
     private SortedMap<String, Span> ranges(NemesisKind kind, Tree tree, Span lasts) {
         SortedMap<String, Span> ranges = new TreeMap<>();
-        List<String> keys = new ArrayList<>(List.of(Nemesis.LASTS));
-        kind.dials().forEach(dial -> keys.add(dial.name()));
+        List<String> keys = Key.names(keys(kind));
         String what = "'" + kind.name() + "'";
         Fields own = tree.isNothing()
                 ? Fields.ofOptional(null, what, keys, problems)
@@ -135,6 +147,19 @@ public final class NemesisReader {
             }
         }
         return ranges;
+    }
+
+    private static Syntax kindsSyntax() {
+        List<Key> kinds = NemesisKind.ALL.stream()
+                .map(kind -> new Key(kind.name(), Syntax.keys(keys(kind)), "The ranges of this fault."))
+                .toList();
+        return Syntax.either(Syntax.oneOrMore(Syntax.oneOf(NemesisKind.names())), Syntax.keys(kinds));
+    }
+
+    private static List<Key> keys(NemesisKind kind) {
+        List<Key> keys = new ArrayList<>(List.of(new Key(Nemesis.LASTS, "How long this fault lasts: a range.")));
+        kind.dials().forEach(dial -> keys.add(new Key(dial.name(), "The range from which it is drawn.")));
+        return keys;
     }
 
     /** An example for the settings of a kind, with its default range. */
@@ -223,7 +248,7 @@ public final class NemesisReader {
     }
 
     private Nemesis.Swarm swarm() {
-        Fields own = Fields.ofOptional(fields.find("swarm"), "'swarm'", SWARM_KEYS, problems);
+        Fields own = Fields.ofOptional(fields.find("swarm"), "'swarm'", Key.names(SWARM), problems);
         if (own == null) {
             return Nemesis.Swarm.NONE;
         }

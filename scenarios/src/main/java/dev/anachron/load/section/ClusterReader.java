@@ -1,5 +1,9 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.systems.SystemProfile;
+import dev.anachron.load.yaml.Syntax.Defined;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
@@ -36,28 +40,39 @@ import org.jspecify.annotations.Nullable;
 /** Reads {@code cluster:}. */
 public final class ClusterReader {
     private static final String VERSIONS = "versions";
-    public static final List<String> KEYS = List.of(
-            "protocol",
-            SystemInPlace.KEY,
-            "nodes",
-            "shards",
-            "routers",
-            "settings",
-            "clocks",
-            "handler-time",
-            "handler-times",
-            "queue",
-            "disk",
-            VERSIONS);
+    private static final List<Key> DISK = List.of(
+            new Key("write", Defined.LATENCY, "How long a write takes. Default: 300us."),
+            new Key("sync", Syntax.suggesting(List.of("always")), "always, or the interval at which the page cache is flushed. Default: always."));
+
+    private static final List<Key> CLOCK = List.of(
+            new Key("drift", "How much too fast the clocks run, for example 200ppm or -10%."),
+            new Key("offset", "How far ahead the clocks are at the start, for example 50ms."),
+            new Key("uncertainty", "The greatest error that the wall clock claims to have."));
+
+    static final List<Key> DECLARED = List.of(
+            new Key("protocol", Defined.PROTOCOL, "The protocol of the nodes."),
+            new Key(SystemInPlace.KEY, Syntax.oneOf(SystemProfile.NAMES), "The profile of a real system, instead of a protocol."),
+            new Key("nodes", Syntax.oneOrMore(Syntax.single()), "The number of nodes (3 means n1 to n3), or a list of their names."),
+            new Key("shards", Syntax.any(), "The number of groups of nodes, or the nodes of each group by its name."),
+            new Key("routers", Syntax.listOf(Syntax.single()), "The names of nodes that find the shards for clients."),
+            new Key("settings", Defined.SETTINGS, "The settings of the protocol or system."),
+            new Key("clocks", Syntax.mapOf(Syntax.keys(CLOCK)), "Errors of clocks, by node or for all."),
+            new Key("handler-time", Defined.LATENCY, "How long a node works on a message or a timer. Default: 20us."),
+            new Key("handler-times", Syntax.mapOf(Defined.LATENCY), "The same for single types of messages."),
+            new Key("queue", "How many requests of clients may wait for a node. Default: any number."),
+            new Key("disk", Syntax.keys(DISK), "The disks of the nodes."),
+            new Key(VERSIONS, Syntax.mapOf(Syntax.keys(VersionsReader.DECLARED)), "Other versions of the nodes' software, by name."));
+
+    public static final List<String> KEYS = Key.names(DECLARED);
 
     private static final String OWN_PROTOCOL = "; a protocol of your own needs --with and its jar";
 
     /** The key of a clock that every node has. */
     private static final String EVERY_NODE = "all";
 
-    static final List<String> DISK_KEYS = List.of("write", "sync");
+    
 
-    static final List<String> CLOCK_KEYS = List.of("drift", "offset", "uncertainty");
+    
 
     public static final int NODES_AT_MOST = Limit.NODES.most();
 
@@ -199,7 +214,7 @@ public final class ClusterReader {
         MessageTypes types = protocol == null
                 ? MessageTypes.unknown(problems)
                 : MessageTypes.of(protocol, problems);
-        Fields disk = Fields.ofOptional(fields.find("disk"), "'disk'", DISK_KEYS, problems);
+        Fields disk = Fields.ofOptional(fields.find("disk"), "'disk'", Key.names(DISK), problems);
         Work work = new Work(
                 handlerTime(),
                 handlerTimes(types),
@@ -335,7 +350,7 @@ public final class ClusterReader {
     }
 
     private ClockError clock(Tree.Entry entry, ClockError common, Moments moments) {
-        Fields clock = Fields.of(entry.value(), "a clock", CLOCK_KEYS, problems);
+        Fields clock = Fields.of(entry.value(), "a clock", Key.names(CLOCK), problems);
         if (clock == null) {
             return common;
         }

@@ -1,5 +1,7 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
@@ -22,7 +24,11 @@ public final class Consistency {
     public static final String KEY = "consistency";
     public static final String READS = "reads";
     public static final String WRITES = "writes";
-    public static final List<String> KEYS = List.of(READS, WRITES);
+    static final List<Key> DECLARED = List.of(
+            new Key(READS, "The level of reads."),
+            new Key(WRITES, "The level of writes."));
+
+    public static final List<String> KEYS = Key.names(DECLARED);
 
     private final Cluster cluster;
     private final List<NodeId> asked;

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code expect:}. */
 public final class ExpectReader {
+    static final List<String> VERDICTS = List.of("holds", "violated");
+
     private static final Pattern COMPARISON = Pattern.compile("(<=|>=|==|<|>|=)\\s*(.*)");
 
     /** The prefix for results that depend on chance: {@code sometimes violated}. */
@@ -115,7 +117,7 @@ public final class ExpectReader {
     }
 
     private static Demand verdict(String text) throws Malformed {
-        String word = Names.oneOf(List.of("holds", "violated")).read(text);
+        String word = Names.oneOf(VERDICTS).read(text);
         return word.equals("holds") ? new Expectation.Holds() : new Expectation.Violated();
     }
 

@@ -1,5 +1,7 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -28,13 +30,31 @@ import org.jspecify.annotations.Nullable;
 /** Reads {@code faults:}. */
 public final class FaultsReader {
     /** The keys that every fault has besides its kind. */
-    public static final List<String> TIMES = List.of("at", "for", "every", CaptionsReader.KEY);
+    private static final List<Key> COMMON = List.of(
+            new Key("at", "The moment at which it strikes, for example 2s."),
+            new Key("for", "How long it lasts. Default: to the end of the run."),
+            new Key("every", "It heals and strikes again at this interval."),
+            new Key(CaptionsReader.KEY, "A caption for readers."));
+
+    public static final List<String> TIMES = Key.names(COMMON);
 
     /** The keys that select the messages of a fault on links. */
-    public static final List<String> FILTER =
-            List.of("from", "to", "type", "term", "key", "number", "except");
+    private static final List<Key> CONDITIONS = List.of(
+            new Key("from", TargetsReader.syntax(), "Only messages of these senders."),
+            new Key("to", TargetsReader.syntax(), "Only messages to these receivers."),
+            new Key("type", Syntax.oneOrMore(Syntax.single()), "Only messages of these types."),
+            new Key("term", "Only messages with this term or epoch."),
+            new Key("key", "Only messages that read or write this object."),
+            new Key("number", "Only the message with this id in the trace."),
+            new Key("except", Syntax.oneOrMore(Syntax.single()), "All messages but those with these ids."));
 
-    private static final List<String> ADD_OR_REMOVE = List.of("add", "remove");
+    public static final List<String> FILTER = Key.names(CONDITIONS);
+
+    private static final List<Key> MEMBERS = List.of(
+            new Key("add", TargetsReader.syntax(), "The nodes that join."),
+            new Key("remove", TargetsReader.syntax(), "The nodes that leave."));
+
+    private static final List<String> ADD_OR_REMOVE = Key.names(MEMBERS);
     /** Names of these kinds in other tools. */
     private static final Map<String, String> SYNONYMS =
             Map.of("kill", "crash", "freeze", "pause", "drop", "loss", "skew", "clock");
@@ -85,6 +105,31 @@ public final class FaultsReader {
             }
         }
         return faults;
+    }
+
+    /** The form of a fault, for the schema. */
+    static Syntax syntax(List<FaultKind> kinds) {
+        return Syntax.keys(
+                COMMON,
+                kinds.stream()
+                        .map(kind -> new Key(kind.name(), syntax(kind), kind.summary()))
+                        .toList());
+    }
+
+    private static Syntax syntax(FaultKind kind) {
+        Syntax targets = TargetsReader.syntax();
+        Key on = new Key(ON, targets, "The targets.");
+        Key to = new Key(TO, targets, "Only towards these nodes or clients.");
+        List<Key> settings = SettingsReader.keys(kind.settings());
+        return switch (kind.shape()) {
+            case TARGETS -> targets;
+            case PARTIES -> Syntax.either(targets, Syntax.keys(List.of(on), settings));
+            case GROUPS -> PartitionReader.syntax();
+            case LINKS -> Syntax.keys(CONDITIONS, settings);
+            case ON_TARGETS -> Syntax.keys(List.of(on), settings);
+            case ON_TARGETS_TO -> Syntax.keys(List.of(on, to), settings);
+            case ADD_OR_REMOVE -> Syntax.keys(MEMBERS);
+        };
     }
 
     /** The fault without misplaced keys and keys of other tools, which are reported. */

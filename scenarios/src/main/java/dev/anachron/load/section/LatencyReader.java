@@ -1,5 +1,8 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.yaml.Syntax.Defined;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Latency;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
@@ -19,18 +22,38 @@ import java.util.Locale;
 
 /** Reads {@code 2ms}, {@code uniform: 1ms..3ms}, {@code { lognormal: { median: 2ms, p99: 9ms } }}. */
 public final class LatencyReader {
-    public static final List<String> FORMS = List.of(
-            "constant",
-            "uniform",
-            "exponential",
-            "normal",
-            "lognormal",
-            "pareto",
-            "mixture",
-            "sum",
-            "fit",
-            "in-turn",
-            MeasuredFiles.KEY);
+    private static final Key MEAN = new Key("mean", "The average duration.");
+
+    private static final List<Key> EXPONENTIAL = List.of(MEAN, new Key("floor", "The least duration."));
+
+    private static final List<Key> NORMAL = List.of(MEAN, new Key("deviation", "The standard deviation."));
+
+    private static final List<Key> LOGNORMAL = List.of(
+            new Key("median", "Half of the durations are shorter."),
+            new Key("p99", "99% of the durations are shorter."));
+
+    private static final List<Key> PARETO = List.of(
+            new Key("scale", "The least duration."),
+            new Key("alpha", "A smaller number makes the tail longer, for example 1.5."));
+
+    private static final List<Key> PART = List.of(
+            new Key("share", "The probability of this part, for example 95%."),
+            new Key("latency", Defined.LATENCY, "The latency of this part."));
+
+    static final List<Key> DECLARED = List.of(
+            new Key("constant", Defined.LATENCY, "Always the same duration."),
+            new Key("uniform", "A range, for example 1ms..3ms."),
+            new Key("exponential", Syntax.keys(EXPONENTIAL), "An exponential distribution."),
+            new Key("normal", Syntax.keys(NORMAL), "A normal distribution, cut off at zero."),
+            new Key("lognormal", Syntax.keys(LOGNORMAL), "A lognormal distribution: { median: 2ms, p99: 9ms }."),
+            new Key("pareto", Syntax.keys(PARETO), "A Pareto distribution."),
+            new Key("mixture", Syntax.listOf(Syntax.keys(PART)), "One of several latencies, each with its share."),
+            new Key("sum", Syntax.listOf(Defined.LATENCY), "The sum of several latencies."),
+            new Key("fit", Syntax.oneOf(Fits.NAMES), "A published distribution."),
+            new Key("in-turn", Syntax.listOf(Syntax.single()), "A duration, or never, for each message of a link in turn. The last one repeats."),
+            new Key(MeasuredFiles.KEY, Syntax.oneOrMore(Syntax.single()), "A list of measured durations, or a CSV file beside the scenario."));
+
+    public static final List<String> FORMS = Key.names(DECLARED);
 
     /** Shares are decimal, so thirds with a few digits do not sum to exactly 1. */
     private static final double SUM_TOLERANCE = 1e-6;
@@ -107,7 +130,7 @@ public final class LatencyReader {
     }
 
     private Latency exponential(Tree value, Latency stopgap) {
-        Fields fields = Fields.of(value, "exponential", List.of("mean", "floor"), problems);
+        Fields fields = Fields.of(value, "exponential", Key.names(EXPONENTIAL), problems);
         return fields == null
                 ? stopgap
                 : Latency.exponential(
@@ -116,7 +139,7 @@ public final class LatencyReader {
     }
 
     private Latency normal(Tree value, Latency stopgap) {
-        Fields fields = Fields.of(value, "normal", List.of("mean", "deviation"), problems);
+        Fields fields = Fields.of(value, "normal", Key.names(NORMAL), problems);
         return fields == null
                 ? stopgap
                 : Latency.normal(
@@ -125,7 +148,7 @@ public final class LatencyReader {
     }
 
     private Latency lognormal(Tree value, Latency stopgap) {
-        Fields fields = Fields.of(value, "lognormal", List.of("median", "p99"), problems);
+        Fields fields = Fields.of(value, "lognormal", Key.names(LOGNORMAL), problems);
         if (fields == null) {
             return stopgap;
         }
@@ -140,7 +163,7 @@ public final class LatencyReader {
     }
 
     private Latency pareto(Tree value, Latency stopgap) {
-        Fields fields = Fields.of(value, "pareto", List.of("scale", "alpha"), problems);
+        Fields fields = Fields.of(value, "pareto", Key.names(PARETO), problems);
         return fields == null
                 ? stopgap
                 : Latency.pareto(
@@ -154,7 +177,7 @@ public final class LatencyReader {
         double sum = 0;
         for (Tree item : Fields.itemsOnly(value, "'mixture'", problems)) {
             Fields fields =
-                    Fields.of(item, "a part of a mixture", List.of("share", "latency"), problems);
+                    Fields.of(item, "a part of a mixture", Key.names(PART), problems);
             Tree latency = fields == null ? null : fields.need("latency", "2ms");
             if (fields != null && latency != null) {
                 fields.need("share", "95%");

@@ -1,5 +1,9 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.measured.RoundTrips;
+import dev.anachron.load.yaml.Syntax.Defined;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Latency;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
@@ -20,12 +24,30 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code network:}. */
 public final class NetworkReader {
-    public static final List<String> KEYS =
-            List.of("latency", "regions", "between", "remote", "types", "links", "loss", "fifo");
+    private static final Key TYPES = new Key("types", Syntax.mapOf(Defined.LATENCY), "Latencies by type of message.");
+    private static final Key LOSS = new Key("loss", "The probability that a message is lost, for example 1%.");
 
     /** The keys for a single link. */
-    public static final List<String> LINK_KEYS =
-            List.of("latency", "loss", "bandwidth", "queue", "types");
+    private static final List<Key> LINK = List.of(
+            new Key("latency", Defined.LATENCY, "How long a message travels on this link."),
+            LOSS,
+            new Key("bandwidth", "For example 1MB/s."),
+            new Key("queue", "How much may wait for the bandwidth. Default: 64KB."),
+            TYPES);
+
+    static final List<Key> DECLARED = List.of(
+            new Key("latency", Defined.LATENCY, "How long a message travels, also between clients and nodes. Default: 1ms."),
+            new Key("regions", Syntax.mapOf(Syntax.oneOrMore(Syntax.single())), "The nodes and clients of each region: { eu: [n1, c1], us: [n2] }."),
+            new Key("between", Syntax.either(Syntax.oneOf(RoundTrips.NAMES), Syntax.mapOf(Defined.LATENCY)), "One-way latencies between regions, { eu-us: 40ms }, or the name of measured ones."),
+            new Key("remote", Defined.LATENCY, "The additional latency of a message that leaves its region."),
+            TYPES,
+            new Key("links", Syntax.mapOf(Syntax.either(Defined.LATENCY, Syntax.keys(LINK))), "Single links: n1->n2 is one way, n1-n2 both."),
+            LOSS,
+            new Key("fifo", Syntax.flag(), "Whether a link delivers in the order of sending."));
+
+    public static final List<String> KEYS = Key.names(DECLARED);
+
+    public static final List<String> LINK_KEYS = Key.names(LINK);
 
     private static final Latency STANDARD = Latency.constant(1_000_000);
     private static final long QUEUE_BYTES = 64_000;

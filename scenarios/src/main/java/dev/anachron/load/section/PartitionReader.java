@@ -1,5 +1,7 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.fault.FaultKind.Arguments;
 import dev.anachron.fault.partition.Shaped;
 import dev.anachron.load.Nearest;
@@ -16,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the value of {@code partition:}. */
 final class PartitionReader {
-    private static final List<String> DIRECTION = List.of("from", "to");
+    private static final List<Key> DIRECTION = List.of(
+            new Key("from", TargetsReader.syntax(), "The senders, for a partition in one direction."),
+            new Key("to", TargetsReader.syntax(), "The receivers."));
     private static final String LINKS = "links";
 
     private final Problems problems;
@@ -76,7 +80,7 @@ final class PartitionReader {
     }
 
     private @Nullable Arguments direction(Tree tree) {
-        Fields fields = Fields.of(tree, "a partition", DIRECTION, problems);
+        Fields fields = Fields.of(tree, "a partition", Key.names(DIRECTION), problems);
         Tree from = fields == null ? null : fields.need("from", "leader");
         Tree to = fields == null ? null : fields.need("to", "others");
         return from == null || to == null ? null : groups(List.of(from, to), true);
@@ -122,5 +126,15 @@ final class PartitionReader {
             groups.add(group);
         }
         return Arguments.groups(groups, oneWay);
+    }
+
+    /** The forms of a partition, for the schema. */
+    static Syntax syntax() {
+        Key links = new Key(
+                LINKS, Syntax.oneOrMore(Syntax.single()), "Single links: [n1-n3, n2->n4].");
+        return Syntax.either(
+                Syntax.oneOf(Shaped.SHAPES),
+                Syntax.listOf(TargetsReader.syntax()),
+                Syntax.keys(DIRECTION, List.of(links)));
     }
 }

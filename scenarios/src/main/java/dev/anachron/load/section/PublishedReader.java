@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * measures.
  */
 final class PublishedReader {
-    private static final String SOURCE = "source";
+    static final String SOURCE = "source";
 
     private final Problems problems;
     private final List<Measure> measures;

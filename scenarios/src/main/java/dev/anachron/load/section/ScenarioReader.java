@@ -1,5 +1,10 @@
 package dev.anachron.load.section;
 
+import java.util.stream.Stream;
+import dev.anachron.load.nemesis.NemesisReader;
+import dev.anachron.load.yaml.Syntax.Defined;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.variant.Parameters;
 import dev.anachron.load.yaml.Changes;
@@ -25,16 +30,16 @@ public final class ScenarioReader {
     public static final String LENIENT = "lenient";
 
     /** The keys of the head, which is the same for all variants. */
-    private static final List<String> HEAD = List.of(
-            "name",
-            "question",
-            ToldReader.ANSWER,
-            ToldReader.ABOUT,
-            "story",
-            ToldReader.QUESTIONS,
-            "tags",
-            "seed",
-            LENIENT);
+    private static final List<Key> HEAD = List.of(
+            new Key("name", "Letters, digits and - _ . only. It is part of the path of the result."),
+            new Key("question", "The question that the scenario answers, in one sentence."),
+            new Key(ToldReader.ANSWER, Syntax.any(), "The answer in sentences, with measured values in braces: {stale-reads}. By default it is derived from the run."),
+            new Key(ToldReader.ABOUT, "The measure or promise that the question is about."),
+            new Key("story", "A paragraph for the reader."),
+            new Key(ToldReader.QUESTIONS, Syntax.oneOrMore(ToldReader.questionSyntax()), "Questions in which readers predict what happens."),
+            new Key("tags", Syntax.oneOrMore(Syntax.single()), "Words by which 'anachron list' finds the scenario."),
+            new Key("seed", "A whole number from which all randomness comes. Default: 1."),
+            new Key(LENIENT, Syntax.flag(), "Whether to run in spite of mistakes that earlier releases ran."));
 
     /** The keys that variants cannot change. */
     private static final List<String> FIXED = List.of(
@@ -52,23 +57,29 @@ public final class ScenarioReader {
             List.of("charts", "report.html", "report.json", "result.json", "scenario.yaml");
 
     /** The keys that variants can change. */
-    private static final List<String> SETUP = List.of(
-            "duration",
-            "cluster",
-            "network",
-            "clients",
-            "script",
-            "faults",
-            "nemesis",
-            "expect",
-            "published");
+    static final List<Key> SETUP = List.of(
+            new Key("duration", "How long the run lasts, for example 10s."),
+            new Key("cluster", Syntax.keys(ClusterReader.DECLARED), "The nodes and their protocol."),
+            new Key("network", Syntax.keys(NetworkReader.DECLARED), "The links. Default: 1ms, no loss."),
+            new Key("clients", Syntax.listOf(Syntax.keys(ClientsReader.DECLARED)), "The clients, which send operations."),
+            new Key("script", Syntax.removable(Syntax.keys(ScriptReader.DECLARED)), "Single operations at exact moments."),
+            new Key("faults", Syntax.removable(Defined.FAULT), "The faults, each with its moment."),
+            new Key("nemesis", Syntax.keys(NemesisReader.DECLARED), "Draws faults from the seed."),
+            new Key("expect", Defined.EXPECT, "Promises that must hold or break, and bounds for measures. They decide the exit code."),
+            new Key("published", Defined.PUBLISHED, "Numbers from the literature, to compare with."));
 
     /** The keys that name and select variants. */
-    private static final List<String> SELECTION =
-            List.of("base", Parameters.KEY, KnobsReader.KEY, "run", "variants");
+    private static final List<Key> SELECTION = List.of(
+            new Key("base", "The name of the scenario as written, beside its variants. Default: base."),
+            new Key(Parameters.KEY, Syntax.mapOf(Syntax.mapOf(Syntax.mapOf(Syntax.any()))), "Choices that --set takes by name. Each choice is a map of paths and values."),
+            new Key(KnobsReader.KEY, Syntax.listOf(Syntax.keys(KnobsReader.DECLARED)), "The settings that readers of the report can change."),
+            new Key("run", Syntax.oneOrMore(Syntax.single()), "The variants to run. Default: all."),
+            new Key("variants", Syntax.mapOf(Defined.VARIANT), "The same scenario with changes, by name. All run with the same seed."));
 
     /** All top-level keys, in the order of the resolved file. */
-    public static final List<String> KEYS = concat(HEAD, SETUP, SELECTION);
+    static final List<Key> DECLARED = Stream.of(HEAD, SETUP, SELECTION).flatMap(List::stream).toList();
+
+    public static final List<String> KEYS = Key.names(DECLARED);
 
     public static final long SEED = 1;
     private static final String BASE = "base";
@@ -201,11 +212,11 @@ public final class ScenarioReader {
 
     private void checkPath(Entry change) {
         String first = Changes.split(change.key()).get(0);
-        if (FIXED.contains(first) || SELECTION.contains(first)) {
+        if (FIXED.contains(first) || Key.names(SELECTION).contains(first)) {
             problems.add(
                     change.place(),
                     "a variant cannot change '" + first + "'; expected one of "
-                            + String.join(", ", SETUP));
+                            + String.join(", ", Key.names(SETUP)));
         }
     }
 
@@ -240,7 +251,7 @@ public final class ScenarioReader {
         List<String> path = Changes.split(change.key());
         String first = path.get(0);
         boolean ofVariant = first.equals("variants") && path.size() >= 2;
-        if (SELECTION.contains(first) && !ofVariant) {
+        if (Key.names(SELECTION).contains(first) && !ofVariant) {
             problems.add(
                     change.place(),
                     "--set cannot change '" + first + "'; it changes what all variants start from");
@@ -249,12 +260,4 @@ public final class ScenarioReader {
         return true;
     }
 
-    @SafeVarargs
-    private static List<String> concat(List<String>... parts) {
-        List<String> all = new ArrayList<>();
-        for (List<String> part : parts) {
-            all.addAll(part);
-        }
-        return List.copyOf(all);
-    }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
@@ -32,26 +34,30 @@ public final class ScriptReader {
     /** The commands that have a key and no value. */
     private static final List<String> BARE = List.of("read", "delete", "acquire", "release");
 
-    private static final List<String> COMMANDS = List.of(
-            "read",
-            "write",
-            "add",
-            "cas",
-            "put-if-absent",
-            "delete",
-            "insert",
-            "remove",
-            "acquire",
-            UNDER_LOCK,
-            "release",
-            TRANSACTION);
+    private static final List<Key> OPERATIONS = List.of(
+            new Key("read", "Reads an object: read: x."),
+            new Key("write", Syntax.mapOf(Syntax.any()), "Writes a value: { x: 1 }."),
+            new Key("add", Syntax.mapOf(Syntax.any()), "Adds to a counter: { likes: 1 }."),
+            new Key("cas", Syntax.mapOf(Syntax.any()), "Compares and sets: { x: [1, 2] } sets 2 if it is 1."),
+            new Key("put-if-absent", Syntax.mapOf(Syntax.any()), "Writes a value if there is none: { x: 1 }."),
+            new Key("delete", "Deletes an object: delete: x."),
+            new Key("insert", Syntax.mapOf(Syntax.any()), "Puts an item into a set: { cart: milk }."),
+            new Key("remove", Syntax.mapOf(Syntax.any()), "Takes an item out of a set: { cart: milk }."),
+            new Key("acquire", "Asks for a lock."),
+            new Key(UNDER_LOCK, Syntax.mapOf(Syntax.any()), "Writes with the lock's token if the lease has not expired: { x: 1 }."),
+            new Key("release", "Gives a lock back."),
+            new Key(TRANSACTION, Syntax.oneOrMore(Syntax.single()), "Statements, for example [read a, write b=5]."));
+
+    private static final List<String> COMMANDS = Key.names(OPERATIONS);
     private static final String ASKS = "asks";
-    public static final List<String> KEYS = Stream.of(
-                    List.of("at", "client"),
-                    COMMANDS,
-                    List.of(Consistency.KEY, ASKS, CaptionsReader.KEY))
-            .flatMap(List::stream)
-            .toList();
+    static final List<Key> DECLARED = Stream.of(List.of(
+            new Key("at", "The moment of the step, for example 1s."),
+            new Key("client", "The client that sends the operation.")), OPERATIONS, List.of(
+            new Key(Consistency.KEY, "The level of this operation."),
+            new Key(ASKS, "The node that the client asks first."),
+            new Key(CaptionsReader.KEY, "A caption for readers."))).flatMap(List::stream).toList();
+
+    public static final List<String> KEYS = Key.names(DECLARED);
 
     private static final Pattern NUMERIC =
             Pattern.compile("[+-]?[\\d.,][\\d\\s_,'.]*(?:\\s*(?:#|//).*)?");

@@ -1,5 +1,8 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.yaml.Syntax.Defined;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Latency;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
@@ -47,6 +50,28 @@ final class SettingsReader {
 
     List<String> names() {
         return settings.stream().map(Setting::name).toList();
+    }
+
+    /** The settings as keys of the schema. */
+    static List<Key> keys(List<Setting> settings) {
+        return settings.stream()
+                .map(one -> new Key(
+                        one.name(),
+                        syntax(one),
+                        one.meaning()
+                                + (one.fallback().isEmpty() ? "" : " Default: " + one.fallback() + ".")))
+                .toList();
+    }
+
+    private static Syntax syntax(Setting setting) {
+        return switch (setting.kind()) {
+            case CHOICE -> Syntax.oneOf(setting.choices());
+            case NAMES -> Syntax.oneOrMore(Syntax.oneOf(setting.choices()));
+            case FLAG -> Syntax.flag();
+            case LATENCY -> Defined.LATENCY;
+            case DURATIONS -> Syntax.oneOrMore(Syntax.single());
+            default -> Syntax.single();
+        };
     }
 
     Settings read(Fields fields) {

@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.yaml.Syntax;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.fault.Targets;
 import dev.anachron.load.yaml.Fields;
@@ -175,5 +176,10 @@ final class TargetsReader {
                             + "'; expected one, since this fault befalls nodes");
         }
         return meant;
+    }
+
+    /** One target or a list of them, for the schema. */
+    static Syntax syntax() {
+        return Syntax.oneOrMore(Syntax.suggesting(Targets.ROLES));
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Measure;
 import dev.anachron.load.yaml.Fields;
@@ -86,6 +88,11 @@ public final class ToldReader {
         if (question != null && ran(question)) {
             kept.add(question);
         }
+    }
+
+    /** The form of a question, for the schema. */
+    static Syntax questionSyntax() {
+        return Syntax.keys(KEYS.stream().map(key -> new Key(key, Syntax.any(), "")).toList());
     }
 
     /** The scenario, reduced to the parts that {@link #read} returns. */

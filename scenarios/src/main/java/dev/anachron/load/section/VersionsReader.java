@@ -1,5 +1,8 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.yaml.Syntax.Defined;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.base.NodeId;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Place;
@@ -21,7 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code cluster.versions}: other versions of the nodes' software. What a version leaves out is as in the cluster. */
 final class VersionsReader {
-    private static final List<String> KEYS = List.of("protocol", "settings", "nodes");
+    static final List<Key> DECLARED = List.of(
+            new Key("protocol", Defined.PROTOCOL, "Default: the cluster's protocol."),
+            new Key("settings", Defined.SETTINGS, "The settings that differ from the cluster's."),
+            new Key("nodes", Syntax.oneOrMore(Syntax.single()), "The nodes that start with this version."));
+
+    private static final List<String> KEYS = Key.names(DECLARED);
 
     private final @Nullable Tree common;
     private final Parties parties;

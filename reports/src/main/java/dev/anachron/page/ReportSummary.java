@@ -1,0 +1,71 @@
+package dev.anachron.page;
+
+import java.util.stream.Stream;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Report;
+import java.util.List;
+import java.util.Optional;
+
+/** The texts of a page's first screen, for a terminal. Unlike a {@link PageView}, they need no pictures. */
+public final class ReportSummary {
+    private final Report report;
+    private final Subject subject;
+
+    /**
+     * A violation and how it came about.
+     *
+     * @param steps sentences in the order of events
+     */
+    public record Story(Finding finding, List<Evidence> steps) {}
+
+    public ReportSummary(Report report) {
+        this.report = report;
+        this.subject = Subject.of(report.scenario());
+    }
+
+    public Reply answer() {
+        return Reply.of(report, subject);
+    }
+
+    public VariantHeadline headline(Judged judged) {
+        return VariantHeadline.of(judged, subject, report);
+    }
+
+    /**
+     * A variant with the error that the question is about: the scenario as written, one that the author's answer names,
+     * or any. Without such an error, the first variant.
+     */
+    public Judged mainVariant() {
+        Judged first = report.variants().get(0);
+        List<String> named = report.scenario().told().answer().stream()
+                .flatMap(sentence -> sentence.variants().stream())
+                .toList();
+        Stream<Judged> mentioned = report.variants().stream()
+                .filter(judged -> named.contains(judged.variant().name()));
+        return Stream.concat(Stream.concat(Stream.of(first), mentioned), report.variants().stream())
+                .filter(judged -> headline(judged).wrong())
+                .findFirst()
+                .orElse(first);
+    }
+
+    /** The story of the violation that answers the question; empty if the variant has none. */
+    public Optional<Story> story(Judged judged) {
+        return Focus.of(judged, subject, headline(judged))
+                .map(Focus::finding)
+                .filter(finding -> !isNumberWithoutStory(finding, judged))
+                .map(finding -> story(judged, finding));
+    }
+
+    /** An expectation such as "latency above 0 ms" counts as a broken limit, but there is nothing to tell. */
+    private static boolean isNumberWithoutStory(Finding finding, Judged judged) {
+        return judged.limits().contains(finding) && !judged.unanswered().contains(finding);
+    }
+
+    private static Story story(Judged judged, Finding finding) {
+        boolean counted = Phrases.counts(finding.checker()); // its evidence is the story
+        List<Evidence> steps = counted ? List.of() : judged.story(finding);
+        return new Story(finding, steps.isEmpty() ? finding.verdict().evidence() : steps);
+    }
+}

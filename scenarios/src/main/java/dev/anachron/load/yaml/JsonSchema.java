@@ -1,0 +1,98 @@
+package dev.anachron.load.yaml;
+
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.codec.json.JsonValue;
+import dev.anachron.load.yaml.Syntax.Defined;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * Writes a {@link Syntax} as JSON Schema, in draft 7, which every version of yaml-language-server reads. Each value may
+ * be null, since an empty value means the default.
+ */
+public final class JsonSchema {
+    public static final String DEFINITIONS = "definitions";
+
+    /** Words that an editor does not read as text. */
+    private static final Pattern NO_TEXT = Pattern.compile("true|false|0|[1-9]\\d*");
+
+    private JsonSchema() {}
+
+    /** The schema of a whole file, without the definitions of {@link Defined}. */
+    public static JsonObject document(String title, List<Key> keys) {
+        JsonObject schema = new JsonObject()
+                .put("$schema", "http://json-schema.org/draft-07/schema#")
+                .put("title", title);
+        return keys(schema, keys);
+    }
+
+    public static JsonObject of(Syntax syntax) {
+        JsonObject schema = new JsonObject();
+        if (syntax instanceof Syntax.Single single) {
+            single(schema, single);
+        } else if (syntax instanceof Syntax.Keys map) {
+            keys(schema, map.keys());
+        } else if (syntax instanceof Syntax.MapOf map) {
+            typed(schema, "object").set("additionalProperties", of(map.value()));
+        } else if (syntax instanceof Syntax.ListOf list) {
+            typed(schema, "array").set("items", of(list.item()));
+        } else if (syntax instanceof Syntax.Either either) {
+            JsonArray forms = schema.putArray("anyOf");
+            either.forms().forEach(form -> forms.add(of(form)));
+        } else if (syntax instanceof Defined defined) {
+            schema.putArray("allOf").add(reference(defined));
+        }
+        return schema;
+    }
+
+    /** The name of its definition. */
+    public static String name(Defined defined) {
+        return defined.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Permits these types and null. */
+    public static JsonObject typed(JsonObject schema, String... types) {
+        JsonArray all = schema.putArray("type");
+        List.of(types).forEach(all::add);
+        all.add("null");
+        return schema;
+    }
+
+    private static JsonObject reference(Defined defined) {
+        return new JsonObject().put("$ref", "#/" + DEFINITIONS + "/" + name(defined));
+    }
+
+    private static void single(JsonObject schema, Syntax.Single single) {
+        JsonArray words = new JsonArray();
+        single.words()
+                .forEach(word -> words.add(
+                        NO_TEXT.matcher(word).matches() ? JsonValue.raw(word) : JsonValue.of(word)));
+        if (single.only()) {
+            words.add(JsonValue.NULL);
+            schema.set("enum", words);
+            return;
+        }
+        typed(schema, "string", "number");
+        if (!single.words().isEmpty()) {
+            schema.set("examples", words);
+        }
+    }
+
+    private static JsonObject keys(JsonObject schema, List<Key> keys) {
+        JsonObject properties = typed(schema, "object").putObject("properties");
+        for (Key key : keys) {
+            // Settings depend on another key of the same map, so their definition applies to the map.
+            boolean settings = key.value().equals(Defined.SETTINGS);
+            if (settings) {
+                schema.putArray("allOf").add(reference(Defined.SETTINGS));
+            }
+            JsonObject value = of(settings ? Syntax.any() : key.value());
+            properties.set(
+                    key.name(),
+                    key.meaning().isEmpty() ? value : value.put("description", key.meaning()));
+        }
+        return schema.put("additionalProperties", false);
+    }
+}
