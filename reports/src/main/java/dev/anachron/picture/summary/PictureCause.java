@@ -47,7 +47,8 @@ public sealed interface PictureCause {
                     .map(claim -> queue(judged, ((Path.Queue) claim).node()))
                     .orElse(NONE);
         }
-        List<Claim> claims = WriteOrder.of(judged.dossier()).leaderless() ? judged.claims(finding) : List.of();
+        boolean leaderless = judged.dossier().parts().stream().anyMatch(part -> WriteOrder.of(part).leaderless());
+        List<Claim> claims = leaderless ? judged.claims(finding) : List.of();
         return claims.stream().anyMatch(Copy.Outnumbered.class::isInstance)
                 ? new Versions(claims.stream().anyMatch(Step.Clock.class::isInstance))
                 : NONE;
