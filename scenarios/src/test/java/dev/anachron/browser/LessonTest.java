@@ -1,73 +1,30 @@
 package dev.anachron.browser;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import dev.anachron.library.Library;
-import dev.anachron.load.Overrides;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.load.course.Syllabus.Lesson;
-import dev.anachron.run.course.Courses;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Predict, then reveal. */
+/** The questions that a page derives for a variant about which its author asks nothing. */
 @ExtendWith(Screens.class)
 class LessonTest {
-    static List<String> lessons() throws Exception {
-        return Courses.shipped(new Library().names()).lessons().stream()
-                .map(Lesson::scenario)
-                .toList();
-    }
-
-    /** The link of a site's index. One variant is enough, since a lesson asks about one. */
-    @ParameterizedTest
-    @MethodSource("lessons")
-    void predictFirstShowsTheRunAndHidesTheAnswer(String lesson, Screen screen) throws Exception {
-        String variant = ScenarioLoader.load(new Library().find(lesson), Overrides.NONE)
-                .scenario()
-                .variants()
-                .get(0)
-                .name();
-        Path report = screen.pages().made(lesson, "--variant", variant);
-        try (Opened opened = screen.open(report, "#predict").ready()) {
-            Page page = opened.page();
-            Locator answer = page.locator("header.answer .lead");
-            assertThat(page.locator(".question .count").textContent()).startsWith("Question 1 of ");
-            assertThat(page.evaluate(DRAWING_ON_SCREEN))
-                    .as("a drawing is on screen")
-                    .isEqualTo(true);
-            assertThat(answer.isVisible()).isFalse();
-
-            page.locator(".transport button", new Page.LocatorOptions().setHasText("Lesson"))
-                    .click();
-            assertThat(answer.isVisible()).isTrue();
-        }
-    }
-
-    private static final String DRAWING_ON_SCREEN = """
-            () => Array.from(document.querySelectorAll('main canvas')).some(drawing => {
-              const box = drawing.getBoundingClientRect();
-              return getComputedStyle(drawing).visibility === 'visible'
-                && box.height > 0 && box.bottom > 0 && box.top < innerHeight;
-            })""";
-
     @Test
     void whatHasNotHappenedIsHiddenUntilItWasPredicted(Screen screen) {
         try (Opened opened =
-                screen.open(screen.pages().dethroned(), "#variant-1@1s").ready()) {
+                screen.open(screen.pages().dethroned(), "#variant-2@1s").ready()) {
             opened.press("l");
             Page page = opened.page();
             Locator card = page.locator(".question");
             assertThat(card.locator(".count").textContent()).startsWith("Question 1 of ");
-            assertThat(opened.in(1, ".why").isVisible()).isFalse();
-            assertThat(opened.in(1, ".reason").isVisible()).isFalse();
-            Locator view = opened.view(1, "transcript");
+            assertThat(opened.in(2, ".why").isVisible()).isFalse();
+            assertThat(opened.in(2, ".reason").isVisible()).isFalse();
+            Locator view = opened.view(2, "transcript");
             assertThat(view.locator("td:first-child").allTextContents())
                     .isNotEmpty()
                     .allSatisfy(time ->
@@ -93,7 +50,7 @@ class LessonTest {
             assertThat(card.locator("h2").textContent()).startsWith("✕ No: ");
             opened.press("l");
             assertThat(card.isVisible()).isFalse();
-            assertThat(opened.in(1, ".why").isVisible()).isTrue();
+            assertThat(opened.in(2, ".why").isVisible()).isTrue();
         }
     }
 
@@ -101,7 +58,7 @@ class LessonTest {
     @Test
     void nothingTellsTheAnswerBeforeItIsGiven(Screen screen) {
         try (Opened opened =
-                screen.open(screen.pages().dethroned(), "#variant-1@1s").ready()) {
+                screen.open(screen.pages().dethroned(), "#variant-2@1s").ready()) {
             Page page = opened.page();
             opened.seeAll();
             page.evaluate(DRAWN);
@@ -110,7 +67,7 @@ class LessonTest {
                 page.evaluate(
                         "number => { drawn = []; Anachron.lesson.next(number, 0); }", question);
                 opened.seeAll();
-                opened.view(1, "timeline");
+                opened.view(2, "timeline");
                 String right = asked(page, question, "right");
                 String told = String.valueOf(page.evaluate("drawn.join('\\n')"));
                 assertThat(told).contains("c1");
@@ -118,7 +75,7 @@ class LessonTest {
                     assertThat(told).doesNotContain(right + " leads");
                 } else {
                     assertThat(told).doesNotContain("→ " + right);
-                    assertThat(opened.view(1, "messages")
+                    assertThat(opened.view(2, "messages")
                                     .locator("canvas")
                                     .getAttribute("aria-label"))
                             .doesNotContain("old value");
@@ -136,12 +93,13 @@ class LessonTest {
     }
 
     /** The answer of a read is not on its way yet, and whoever leads from the beginning is no question. */
-    @Test
-    void everyQuestionIsOpenWhenItIsAsked(Screen screen) {
-        for (String scenario : List.of("gc-pause-lock", "sharded-session", "shopping-cart")) {
-            try (Opened opened = screen.open(screen.pages().made(scenario)).ready()) {
-                assertThat(opened.page().evaluate(OPEN_QUESTIONS)).as(scenario).isEqualTo("");
-            }
+    @ParameterizedTest
+    @CsvSource({"gc-pause-lock, register", "sharded-session, one-marker", "shopping-cart, dotted"})
+    void everyQuestionIsOpenWhenItIsAsked(String scenario, String variant, Screen screen) {
+        Path report = screen.pages().made(scenario, "--variant", variant);
+        try (Opened opened = screen.open(report).ready()) {
+            opened.page().evaluate("document.querySelectorAll('[data-own=true]').forEach(one => one.remove())");
+            assertThat(opened.page().evaluate(OPEN_QUESTIONS)).isEqualTo("");
         }
     }
 

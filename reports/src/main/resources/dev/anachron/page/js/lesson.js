@@ -4,26 +4,48 @@
 
   var BEFORE = 2e6;
 
+  /** The time around a question in which single messages can be told apart. */
+  var AROUND = 100e6;
+
   var PATIENCE = 5e9;
 
   /** An index leads here to predict first. The address soon names a moment instead. */
   var linked = location.hash === '#predict';
 
   /**
-   * The questions of a film, in order of time: none stops before the one before it is answered.
+   * The author's questions about this variant and then about the others, since only those are certain to be about
+   * the topic. A variant without any gets derived ones.
+   *
+   * @param {!Anachron.Stage} stage
+   */
+  function questions(stage) {
+    if (authored(stage.film).length === 0) {
+      return derived(stage.film);
+    }
+    var others = stage.films.filter(function (film) { return film !== stage.film; });
+    return [stage.film].concat(others).flatMap(authored);
+  }
+
+  /** @param {!Anachron.Film} film */
+  function authored(film) {
+    return written(film).filter(function (question) { return question.own; })
+      .sort(function (a, b) { return a.stop - b.stop; });
+  }
+
+  /**
+   * In order of time: none stops before the one before it is answered.
    *
    * @param {!Anachron.Film} film
    */
-  function questions(film) {
-    var told = written(film);
-    var derived = elections(film).concat(reads(film));
-    var decisive = told.filter(function (question) {
-      return question.own || !derived.some(function (other) { return other.operation === question.operation; });
+  function derived(film) {
+    var seen = elections(film).concat(reads(film));
+    var decisive = written(film).filter(function (question) {
+      return !seen.some(function (other) { return other.operation === question.operation; });
     });
     var answered = 0;
-    return derived.filter(function (question) {
+    return seen.filter(function (question) {
       return !decisive.some(function (other) { // what decides is asked in any case
-        return question.operation === other.operation || question.stop < other.at && question.at > other.stop;
+        return question.stop < other.at && question.at > other.stop;
       });
     }).concat(decisive).sort(function (a, b) { return a.at - b.at; })
       .filter(function (question) {
@@ -44,7 +66,7 @@
     return Array.from(asked).map(function (item) {
       var data = item.dataset;
       var texts = item.querySelectorAll('p');
-      return { at: Number(data.at), stop: Number(data.stop), operation: Number(data.op), kind: 'told',
+      return { film: film, at: Number(data.at), stop: Number(data.stop), operation: Number(data.op), kind: 'told',
         own: data.own === 'true', ask: texts[0].textContent, right: data.right, reveal: texts[1].textContent,
         choices: Array.from(item.querySelectorAll('li'), function (one) { return one.textContent; }) };
     });
@@ -65,7 +87,7 @@
       .map(function (moment) {
         var earlier = begin.filter(function (other) { return other.atNanos < moment.atNanos; })
           .map(function (other) { return other.atNanos; });
-        return { at: moment.atNanos, stop: Math.max.apply(null, earlier.concat(moment.atNanos - BEFORE)),
+        return { film: film, at: moment.atNanos, stop: Math.max.apply(null, earlier.concat(moment.atNanos - BEFORE)),
           kind: 'leader', operation: null, ask: 'A node is about to lead. Which one?', choices: names,
           right: moment.leader, reveal: moment.text + '.' };
       }).filter(function (question) { return names.indexOf(question.right) >= 0; });
@@ -86,7 +108,7 @@
         return;
       }
       var right = film.word(operations.result[row]);
-      asked.push({ row: row, at: operations.returned[row], stop: operations.invoked[row], kind: 'read',
+      asked.push({ film: film, row: row, at: operations.returned[row], stop: operations.invoked[row], kind: 'read',
         operation: operations.id[row], ask: film.name(operations.client[row]) + ' reads ' + film.word(operations.key[row])
           + '. What does it get?',
         choices: values(film, row, right), right: right,
@@ -144,20 +166,33 @@
         document.documentElement.classList.remove('lesson');
         lesson.card.remove();
       });
+      document.body.removeAttribute('id'); // from here on the lesson hides what is still to come
       if (document.documentElement.dataset.lesson === 'true' || linked) {
         linked = false;
-        document.body.removeAttribute('id'); // from here on the lesson hides what is still to come
+        lesson.restart();
+      }
+      addEventListener('hashchange', function () {
+        if (location.hash === '#predict') {
+          lesson.restart();
+        }
+      }, { signal: signal });
+    },
+
+    /** Begins with the first variant about which the author asks. */
+    restart: function () {
+      var stage = lesson.stage;
+      if (lesson.on) {
         lesson.toggle();
       }
+      stage.film = stage.films.find(function (film) { return authored(film).length > 0; }) || stage.film;
+      lesson.toggle();
     },
 
     toggle: function () {
-      var film = lesson.stage.film;
-      var asked = questions(film); // with what the lesson hides
+      var asked = questions(lesson.stage); // with what the lesson hides
       lesson.on = !lesson.on;
       document.documentElement.classList.toggle('lesson', lesson.on);
       if (lesson.on) {
-        lesson.film = film;
         lesson.asked = asked;
         document.querySelectorAll('.strip canvas').forEach(function (drawing) {
           drawing.setAttribute('aria-label', lesson.TOLD); // also where it is not drawn again yet
@@ -186,18 +221,25 @@
         if (answer) {
           say(card, 'p', 'The answer: ' + answer.textContent.trim());
         }
-        press(card, 'Close', function () { lesson.toggle(); });
+        var ways = say(card, 'p', '');
+        ways.className = 'ways';
+        press(ways, 'Close', function () { lesson.toggle(); }).focus({ preventScroll: true });
+        lesson.onward(ways);
         return;
       }
+      var film = question.film;
+      var before = lesson.asked[number - 1];
       stage.stop = null;
-      stage.closeTo(question.stop - 100e6, question.at + 20e6);
-      stage.go(question.stop, { film: lesson.film, selection: null });
-      Anachron.reveal(lesson.film);
-      say(card, 'p', 'Question ' + (number + 1) + ' of ' + lesson.asked.length).className = 'count';
+      stage.leave(); // or the drawings would keep the messages of a step of the story
+      stage.closeTo(question.stop - AROUND, Math.min(question.at, question.stop + AROUND));
+      stage.go(question.stop, { film: film, selection: null });
+      Anachron.reveal(film);
+      say(card, 'p', 'Question ' + (number + 1) + ' of ' + lesson.asked.length
+        + (stage.films.length > 1 ? ', about ‘' + film.variant + '’' : '')).className = 'count';
       if (number === 0) {
         guess(card);
       }
-      captions(lesson.film, number === 0 ? -1 : lesson.asked[number - 1].stop, question.stop)
+      captions(film, before && before.film === film ? before.stop : -1, question.stop)
         .forEach(function (caption) { say(card, 'p', caption).className = 'caption'; });
       say(card, 'h2', question.ask);
       var row = document.createElement('div');
@@ -212,11 +254,21 @@
       }
     },
 
+    /** Adds the links with which a course goes on after this page. */
+    onward: function (box) {
+      var links = document.querySelector('.lessonlinks');
+      if (links) {
+        links.querySelectorAll('.onward').forEach(function (link) { box.appendChild(link.cloneNode(true)); });
+      }
+    },
+
     reveal: function (number, right, choice) {
       var stage = lesson.stage;
       var question = lesson.asked[number];
       var hit = choice === question.right;
       var card = lesson.card;
+      stage.film = question.film;
+      stage.closeTo(question.stop - AROUND, question.at);
       stage.stop = question.at;
       stage.speed = Anachron.Stage.SPEEDS.find(function (speed) {
         return speed >= 0.003 && question.at - stage.at <= PATIENCE * speed;
