@@ -138,7 +138,10 @@ var Knob;
  */
 var PageRequest;
 
-/** @typedef {{task: string, hint: string, change: !Array<string>, text: string}} */
+/**
+ * @typedef {{task: string, hint: string, change: !Array<string>, text: string,
+ *   settings: !Array<{path: string, values: string, meaning: string}>}}
+ */
 var Exercise;
 
 /**
@@ -152,7 +155,7 @@ var ExamQuestion;
  * How a reader's scenario does as a solution; outside are changes that the exercise does not allow.
  *
  * @typedef {{solved: boolean, seed: string, outside: !Array<string>,
- *   goals: !Array<{text: string, met: boolean, measured: string}>}}
+ *   goals: !Array<{met: boolean, result: string, meaning: string}>}}
  */
 var Attempt;
 

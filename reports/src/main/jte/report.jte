@@ -8,6 +8,7 @@
 @param String engine = ""
 @param String site = ""
 @param String file = ""
+@param dev.anachron.page.LessonLinks links = dev.anachron.page.LessonLinks.NONE
 <!doctype html>
 <html lang="en" data-lesson="${lesson}">
 <head>
@@ -32,7 +33,9 @@
 </head>
 <body id="predict">
 <a class="skip" href="#comparison">Skip to the comparison</a>
+@template.lessonlinks(links = links, file = file)
 @template.body(page = page, index = index)
+@template.lessonlinks(links = links, file = file)
 @for(var variant : page.variants())
 <script type="text/plain" data-film="${variant.row().anchor()}">$unsafe{variant.film()}</script>
 @endfor

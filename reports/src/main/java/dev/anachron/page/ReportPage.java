@@ -46,18 +46,19 @@ public final class ReportPage {
      * @param lesson whether it stops before decisive moments and asks
      */
     public static String html(PageView page, String request, String index, boolean lesson) {
-        return html(page, request, new Place(index, "", ""), lesson);
+        return html(page, request, new Place(index, "", "", LessonLinks.NONE), lesson);
     }
 
     /**
      * The place of a page in a site.
      *
-     * @param index the file of the index; empty without a site
+     * @param index the file that lists all scenarios; empty without a site
      * @param site the address of the site, which ends with a slash; empty if it is not known. The
      *     previews of shared links need it, since Open Graph takes only whole addresses
      * @param file the file of the page
+     * @param links the links within its course
      */
-    public record Place(String index, String site, String file) {}
+    public record Place(String index, String site, String file, LessonLinks links) {}
 
     /** The page at its place. */
     public static String html(PageView page, String request, Place place, boolean lesson) {
@@ -75,7 +76,8 @@ public final class ReportPage {
                 harmless(request),
                 shared ? ENGINE : "",
                 place.site(),
-                place.file())));
+                place.file(),
+                place.links())));
     }
 
     /** Whether this installation has the simulator, so that pages can run scenarios. */
@@ -131,7 +133,7 @@ public final class ReportPage {
     }
 
     /**
-     * The index of a site.
+     * The index or the catalogue of a site.
      *
      * @param playground the page on which readers write scenarios; empty for none
      */

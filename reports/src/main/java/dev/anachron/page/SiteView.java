@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import java.util.stream.Collectors;
+import java.util.Comparator;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.render.Png;
@@ -13,8 +15,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The index of a site: a course, and every scenario with its question, its answer and its verdicts.
+ * The index of a site, which has the course, or its catalogue, which has every scenario with its
+ * question, its answer and its verdicts. One page may be both.
  *
+ * @param file the file of this page
+ * @param catalogue the file of the catalogue
  * @param course the name of the course
  * @param chapters its lessons
  * @param advice which data needs which level
@@ -23,11 +28,16 @@ import java.util.stream.Stream;
  */
 public record SiteView(
         String version,
+        String file,
+        String catalogue,
         String course,
         List<Chapter> chapters,
         List<Advice> advice,
         List<Saying> sayings,
         List<Family> families) {
+    /** The file of the index. */
+    public static final String INDEX = "index.html";
+
     /** How much scenarios ask of their readers, the least first. */
     private static final List<String> LEVELS = List.of("first", "second", "advanced");
 
@@ -81,17 +91,16 @@ public record SiteView(
         }
     }
 
-    /** A price, and the place that proves it. */
-    public record Price(String text, String link) {}
+    /** A price, and the run in which it was measured. */
+    public record Price(String text, Link run) {}
 
     /**
      * A sentence of a course text.
      *
-     * @param section where it comes from; may be empty
      * @param links the scenarios that put it to the test
      * @param result what comes out
      */
-    public record Saying(String text, String section, List<Link> links, String result) {
+    public record Saying(String text, List<Link> links, String result) {
         public Saying {
             links = List.copyOf(links);
         }
@@ -113,6 +122,7 @@ public record SiteView(
      * @param file its page
      * @param family the family that it belongs to
      * @param level how much it asks of its readers, in a word
+     * @param story its story and those of its variants
      */
     public record Entry(
             String file,
@@ -121,6 +131,7 @@ public record SiteView(
             String name,
             String question,
             String answer,
+            String story,
             String seed,
             List<String> tags,
             Badge met,
@@ -132,6 +143,16 @@ public record SiteView(
         /** The first sentences of the answer. */
         public String brief() {
             return Texts.opening(answer, ANSWER_AT_MOST);
+        }
+
+        /** The text in which the search looks. */
+        public String searched() {
+            return Stream.of(
+                            Stream.of(name, family, question, answer, story),
+                            tags.stream(),
+                            verdicts.stream().map(verdict -> verdict.row().name()))
+                    .flatMap(texts -> texts)
+                    .collect(Collectors.joining(" "));
         }
 
         /**
@@ -161,6 +182,11 @@ public record SiteView(
                     page.imprint().scenario(),
                     page.question(),
                     page.answer(),
+                    Stream.concat(
+                                    Stream.of(page.story()),
+                                    page.variants().stream()
+                                            .map(variant -> variant.row().story()))
+                            .collect(Collectors.joining(" ")),
                     page.imprint().seed(),
                     tags,
                     page.met(),
@@ -228,10 +254,11 @@ public record SiteView(
         }
     }
 
-    /** By family in alphabetical order; in each, the scenarios keep their order. */
+    /** By family in alphabetical order; in each, the easiest scenarios come first. */
     public static List<Family> families(List<Entry> entries) {
         SortedMap<String, List<Entry>> families = new TreeMap<>();
-        for (Entry entry : entries) {
+        Comparator<Entry> byLevel = Comparator.comparingInt(entry -> LEVELS.indexOf(entry.level()));
+        for (Entry entry : entries.stream().sorted(byLevel).toList()) {
             families.computeIfAbsent(entry.family(), family -> new ArrayList<>())
                     .add(entry);
         }
@@ -243,6 +270,18 @@ public record SiteView(
     /** The scenario of that name, if the site has it. */
     public static Optional<Entry> find(List<Entry> entries, String name) {
         return entries.stream().filter(entry -> entry.name().equals(name)).findFirst();
+    }
+
+    public boolean isIndex() {
+        return file.equals(INDEX);
+    }
+
+    public boolean isCatalogue() {
+        return file.equals(catalogue);
+    }
+
+    public String title() {
+        return isIndex() && !course.isEmpty() ? course : scenarios() + " consistency experiments";
     }
 
     public int scenarios() {

@@ -1,5 +1,7 @@
 package dev.anachron.browser;
 
+import dev.anachron.load.course.AllowedSetting;
+import dev.anachron.scenario.Setup;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.load.InvalidScenarioException;
@@ -61,20 +63,28 @@ public final class Embedded {
         request.set("knobs", knobs(ScenarioLoader.knobs(source, overrides)));
         request.put("editing", editing);
         if (lesson != null) {
-            request.set("exercises", exercises(lesson.exercises()));
+            Setup setup = ScenarioLoader.load(source, overrides).scenario().variants().get(0).setup();
+            request.set("exercises", exercises(lesson.exercises(), setup));
             request.set("questions", questions(lesson));
         }
         return request.pretty();
     }
 
     /** Without their solutions. */
-    private static JsonArray exercises(List<Exercise> exercises) {
+    private static JsonArray exercises(List<Exercise> exercises, Setup setup) {
         JsonArray all = new JsonArray();
         for (Exercise exercise : exercises) {
             JsonObject one = all.addObject();
             one.put("task", exercise.task());
             one.put("hint", exercise.hint());
             addAll(one.putArray("change"), exercise.change());
+            JsonArray settings = one.putArray("settings");
+            for (AllowedSetting allowed : AllowedSetting.of(exercise, setup)) {
+                JsonObject setting = settings.addObject();
+                setting.put("path", allowed.path());
+                setting.put("values", allowed.values());
+                setting.put("meaning", allowed.meaning());
+            }
             one.put("text", SyllabusReader.text(exercise));
         }
         return all;

@@ -1,5 +1,6 @@
 package dev.anachron.browser;
 
+import dev.anachron.run.course.Goal;
 import dev.anachron.cli.Shell;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
@@ -104,11 +105,11 @@ public final class Workbench {
         JsonArray outside = told.putArray("outside");
         attempt.outside().forEach(outside::add);
         JsonArray goals = told.putArray("goals");
-        for (Solution.Goal goal : attempt.goals()) {
+        for (Goal goal : attempt.goals()) {
             JsonObject one = goals.addObject();
-            one.put("text", goal.text());
             one.put("met", goal.met());
-            one.put("measured", goal.measured());
+            one.put("result", goal.result());
+            one.put("meaning", goal.meaning());
         }
         return told.pretty();
     }

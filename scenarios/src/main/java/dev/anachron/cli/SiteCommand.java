@@ -1,5 +1,6 @@
 package dev.anachron.cli;
 
+import dev.anachron.run.course.SiteMap;
 import dev.anachron.browser.Embedded;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
@@ -96,14 +97,14 @@ final class SiteCommand implements Callable<Integer> {
         List<Site.Part> parts = parts();
         Syllabus course = course(parts);
         List<Practice> practices = practices(course);
+        SiteMap map = new SiteMap(
+                course,
+                parts.stream().map(part -> part.loaded().scenario().name()).toList(),
+                practices.stream().map(one -> one.lesson().scenario()).toList());
         try (SiteFolder folder = SiteFolder.begin(out)) {
-            Site site =
-                    new Site(folder, ResultFolder.nearest(out), Version.text(), course, address);
+            Site site = new Site(folder, ResultFolder.nearest(out), Version.text(), map, address);
             List<Site.Written> pages = write(site, parts, practices);
-            site.finish(
-                    pages,
-                    playground(site, parts),
-                    practices.stream().map(one -> one.lesson().scenario()).toList());
+            site.finish(pages, playground(site, parts));
             terminal().out().println("Site: " + out.resolve("index.html"));
             return exit(pages);
         }

@@ -25,7 +25,7 @@ class SiteTest {
     private Path folder;
 
     @Test
-    void everyScenarioHasAPageAndAPlaceInTheIndex() throws Exception {
+    void everyScenarioHasAPageAndAPlaceInTheCatalogue() throws Exception {
         Path own = Files.writeString(folder.resolve("own.yaml"), """
                 name: own
                 question: Is <script>alert(1)</script> harmless?
@@ -35,26 +35,22 @@ class SiteTest {
                   - { name: c1, workload: { register: { keys: 1 } }, rate: 20/s }
                 """);
         Path site = folder.resolve("site");
-        Ran ran = site(site, "monotonic-reads", "read-your-writes", own.toString());
+        Ran ran = site(site, "monotonic-reads", own.toString());
         assertThat(ran.code()).isZero();
         assertThat(ran.out()).isEqualTo("Site: " + site.resolve("index.html") + "\n");
         assertThat(ran.err()).isEqualTo("""
-                ran monotonic-reads (1 of 3): every expectation met
-                ran read-your-writes (2 of 3): every expectation met
-                ran own (3 of 3): nothing was expected
+                ran monotonic-reads (1 of 2): every expectation met
+                ran own (2 of 2): nothing was expected
                 """);
-        String index = Files.readString(site.resolve("index.html"));
-        assertThat(cards(index))
-                .containsExactly(
-                        "monotonic-reads.html", // the lessons of the course
-                        "read-your-writes.html",
-                        "own.html", // all scenarios
-                        "monotonic-reads.html",
-                        "read-your-writes.html")
+        assertThat(cards(Files.readString(site.resolve("index.html"))))
+                .containsExactly("monotonic-reads.html");
+        String catalogue = Files.readString(site.resolve("catalogue.html"));
+        assertThat(cards(catalogue))
+                .containsExactly("own.html", "monotonic-reads.html")
                 .allSatisfy(page -> assertThat(Files.readString(site.resolve(page)))
-                        .contains("<a href=\"index.html\">All scenarios</a>"));
+                        .contains("<a href=\"catalogue.html\">All scenarios</a>"));
         // What the modules of D3 say of themselves is no address that anybody follows.
-        assertThat(index.replaceAll("(?s)<script>.*?</script>", ""))
+        assertThat(catalogue.replaceAll("(?s)<script>.*?</script>", ""))
                 .contains(
                         "id=\"family-session\"",
                         "Is &lt;script&gt;alert(1)&lt;/script&gt; harmless?")
@@ -65,34 +61,60 @@ class SiteTest {
 
     @Test
     void theSameScenariosMakeTheSameBytes() throws Exception {
-        site(folder.resolve("one"), "monotonic-reads", "read-your-writes", "--seed", "5");
-        site(folder.resolve("other"), "monotonic-reads", "read-your-writes", "--seed", "5");
+        String own = scenario("own");
+        site(folder.resolve("one"), "lost-update", own, "--seed", "5");
+        site(folder.resolve("other"), "lost-update", own, "--seed", "5");
         assertThat(content(folder.resolve("one")))
                 .isEqualTo(content(folder.resolve("other")))
                 .containsKeys(
                         "index.html",
-                        "monotonic-reads.html",
-                        "monotonic-reads.png",
-                        "read-your-writes.html",
+                        "catalogue.html",
+                        "lost-update.html",
+                        "lost-update.png",
+                        "own.html",
                         "site.json")
-                .hasSize(ReportPage.runs() ? 11 : 6);
-        assertThat(content(folder.resolve("one")).get("index.html")).contains("seed 5");
+                .hasSize(ReportPage.runs() ? 12 : 7);
+        assertThat(content(folder.resolve("one")).get("catalogue.html")).contains("seed 5");
+    }
+
+    @Test
+    void theIndexListsAllScenariosIfThereIsNoLessonOrAScenarioIsCalledCatalogue() throws Exception {
+        Path site = folder.resolve("site");
+        site(site, scenario("own"));
+        assertThat(site.resolve("catalogue.html")).doesNotExist();
+        assertThat(cards(Files.readString(site.resolve("index.html")))).containsExactly("own.html");
+
+        Path syllabus = Files.writeString(
+                folder.resolve("syllabus.yaml"), "course: Own\nlessons: [{ scenario: own }]\n");
+        site(site, "--syllabus", syllabus.toString(), scenario("own"), scenario("catalogue"));
+        assertThat(cards(Files.readString(site.resolve("index.html"))))
+                .containsExactly("own.html", "own.html", "catalogue.html");
+        assertThat(site.resolve("catalogue.html"))
+                .content()
+                .contains("<a href=\"index.html\">All scenarios</a>");
+    }
+
+    /** The file of a scenario that takes no time. */
+    private String scenario(String name) throws IOException {
+        String yaml = "name: " + name
+                + "\nquestion: Why?\nduration: 100ms\ncluster: { protocol: raft, nodes: 1 }\n";
+        return Files.writeString(folder.resolve(name + ".yaml"), yaml).toString();
     }
 
     /** Both have the roles of nodes, for example, which need a second run. */
     @Test
     void aPageShowsWhatThatOfTheCommandRunShows() throws Exception {
-        site(folder.resolve("site"), "read-your-writes", "--url", "https://example.org/course");
+        site(folder.resolve("site"), "monotonic-reads", "--url", "https://example.org/course");
         Path result = folder.resolve("result");
-        Ran.of("run", "read-your-writes", "--charts", "none", "--out", result.toString());
-        String page = Files.readString(folder.resolve("site/read-your-writes.html"));
+        Ran.of("run", "monotonic-reads", "--charts", "none", "--out", result.toString());
+        String page = Files.readString(folder.resolve("site/monotonic-reads.html"));
         assertThat(films(page))
                 .isNotEmpty()
                 .isEqualTo(films(Files.readString(result.resolve("report.html"))));
         assertThat(page)
                 .contains(
-                        "\"og:url\" content=\"https://example.org/course/read-your-writes.html\"",
-                        "\"og:image\" content=\"https://example.org/course/read-your-writes.png\"");
+                        "\"og:url\" content=\"https://example.org/course/monotonic-reads.html\"",
+                        "\"og:image\" content=\"https://example.org/course/monotonic-reads.png\"");
     }
 
     private static List<String> films(String page) {
@@ -129,9 +151,9 @@ class SiteTest {
     @Test
     void aSiteGivesWayToASiteAndNothingElseDoes() throws Exception {
         Path site = folder.resolve("site");
-        assertThat(site(site, "monotonic-reads").code()).isZero();
-        assertThat(site(site, "read-your-writes").code()).isZero();
-        assertThat(content(site)).doesNotContainKey("monotonic-reads.html");
+        assertThat(site(site, scenario("old")).code()).isZero();
+        assertThat(site(site, scenario("new")).code()).isZero();
+        assertThat(content(site)).containsKey("new.html").doesNotContainKey("old.html");
         Files.writeString(site.resolve("notes.txt"), "dear");
         assertRefused(site, "holds 'notes.txt', which is no part of the site");
         Path home = Files.createDirectory(folder.resolve("home"));
@@ -167,7 +189,7 @@ class SiteTest {
         assertThat(course("scenario: monotonic-reads\n    exercises:\n"
                         + "      - { task: Do it., goal: { monotonic-reads: holds },"
                         + " solution: { clients.c1.rate: 31/s } }"))
-                .contains("is not solved by its solution: monotonic-reads: holds, but violated");
+                .contains("is not solved by its solution: The run breaks the promise");
         assertThat(folder.resolve("site")).doesNotExist();
     }
 
@@ -193,7 +215,7 @@ class SiteTest {
                 .toArray(String[]::new));
     }
 
-    /** Where the cards of the index lead. */
+    /** Where the cards of a page lead. */
     private static List<String> cards(String index) {
         return Pattern.compile("class=\"card\" href=\"([^#\"]+)\"")
                 .matcher(index)

@@ -1,5 +1,11 @@
 package dev.anachron.run;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.anachron.load.course.AllowedSetting;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Overrides;
+import dev.anachron.scenario.Setup;
+import dev.anachron.run.course.Goal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.engine.Simulation;
@@ -45,6 +51,43 @@ class ExercisesTest {
         assertThat(solution.solved()).as("%s", solution).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "linearizable: holds       | The run breaks the promise ‘linearizable’",
+                "election-safety: violated | The run keeps the promise ‘election-safety’, but must break it",
+                "stale-reads: \"= 0\"        | stale-reads is \\d+, but must be 0",
+                "staleness.max: \"< 2ms\"    | staleness.max is [\\d.]+ s, but must be less than 2ms",
+            })
+    void aMissedGoalIsASentence(String goal, String result) throws Exception {
+        Exercise exercise = SyllabusReader.exercise("task: Do it.\ngoal: { " + goal + " }");
+        Source start = start("dethroned-leader", "");
+        Goal missed = attempt(exercise, start, start, List.of()).goals().get(0);
+        assertThat(missed.result()).matches(result);
+        assertThat(missed.meaning()).endsWith(".");
+    }
+
+    @Test
+    void theSettingsBelowTheAllowedPathsAreListedWithTheirValues() throws Exception {
+        Exercise exercise = SyllabusReader.exercise("""
+                task: Do it.
+                change: [cluster.settings.pre-vote, clients.c1]
+                goal: { linearizable: holds }
+                """);
+        Setup setup = ScenarioLoader.load(start("dethroned-leader", ""), Overrides.NONE)
+                .scenario()
+                .variants()
+                .get(0)
+                .setup();
+        assertThat(AllowedSetting.of(exercise, setup))
+                .extracting(setting -> setting.path() + ": " + setting.values())
+                .contains(
+                        "cluster.settings.pre-vote: true, false",
+                        "clients.c1.guarantee: none, monotonic-reads, read-your-writes, causal")
+                .noneMatch(line -> line.contains("c2") || line.contains("heartbeat"));
+    }
+
     @Test
     void aChangeOfWhatMustStayIsNoSolution() throws Exception {
         Exercise exercise = SyllabusReader.exercise("""
@@ -56,7 +99,7 @@ class ExercisesTest {
         String shorter = start.text().replace("for: 4s", "for: 10ms");
         assertThat(shorter).isNotEqualTo(start.text());
         Solution attempt = attempt(exercise, start, new Source("own.yaml", shorter), List.of());
-        assertThat(attempt.goals()).allMatch(Solution.Goal::met);
+        assertThat(attempt.goals()).allMatch(Goal::met);
         assertThat(attempt.outside()).containsExactly("faults.1.for: 4s → 10ms");
         assertThat(attempt.solved()).isFalse();
         assertThat(attempt(exercise, start, start, List.of("faults.1.for=10ms")).outside())

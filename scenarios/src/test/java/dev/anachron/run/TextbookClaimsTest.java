@@ -32,14 +32,13 @@ class TextbookClaimsTest {
                 | A *quorum* read takes `x`. | `majority-vote`, variant `vote` | [Old](a.md) ones win. |
                 | Something else. | `elsewhere` | Nothing. |
 
-                | number | word |
+                | the text describes | run |
                 |---|---|
                 | 1 | `pbs` |
                 """;
         assertThat(TextbookClaims.in(page, ENTRIES))
                 .containsExactly(new Saying(
                         "A quorum read takes x.",
-                        "Quorums",
                         List.of(new Link("majority-vote", "majority-vote.html")),
                         "Old ones win."));
     }
@@ -47,7 +46,7 @@ class TextbookClaimsTest {
     @Test
     void aCommandLeadsToTheVariantsThatItNames() {
         String page = """
-                | the text describes | run |
+                | the text says | run |
                 |---|---|
                 | Both | `anachron run majority-vote --variant newest`, `anachron run pbs` |
                 | An unknown one | `anachron run majority-vote --variant pbs` |
@@ -74,6 +73,7 @@ class TextbookClaimsTest {
                 "quorum",
                 "",
                 name,
+                "",
                 "",
                 "",
                 "1",

@@ -1,4 +1,4 @@
-// The index of a site: search, and which exercises this reader has solved.
+// The index and the catalogue of a site: search, and which exercises this reader has solved.
 (function () {
   'use strict';
 
@@ -41,42 +41,65 @@
     });
   }
 
-  /** Every word must occur; sections without a match disappear. */
-  function search(input, output) {
-    var words = input.value.toLowerCase().split(/\s+/).filter(Boolean);
-    var hits = new Set();
-    var sections = new Set();
-    document.querySelectorAll('.site .catalogue > li, .site .sayings > li, .advice tbody tr').forEach(function (item) {
-      item.dataset.words = item.dataset.words || item.textContent.toLowerCase();
-      var hit = words.every(function (word) { return item.dataset.words.indexOf(word) >= 0; });
-      item.hidden = !hit;
-      if (hit) {
-        sections.add(item.closest('section'));
-      }
-      if (hit && item.closest('.family')) {
-        hits.add(item);
-      }
-    });
-    document.querySelectorAll('.site section').forEach(function (section) {
-      section.hidden = !sections.has(section);
-    });
-    output.textContent = words.length === 0 ? ''
-      : hits.size === 0 ? 'No scenario has all these words.'
-        : hits.size + (hits.size === 1 ? ' scenario' : ' scenarios');
+  /** Only letters and digits count, so that "split brain" finds "split-brain". */
+  function words(text) {
+    return text.toLowerCase().split(/[^0-9a-z\u00c0-\u1fff\u3040-\uffff]+/).filter(Boolean);
   }
 
-  var input = document.getElementById('find');
-  if (input) {
+  /** Each wanted word must begin a word of the text: "lock" and "locks" find "locked", but not "clock". */
+  function matches(text, wanted) {
+    return wanted.every(function (word) { return text.includes(' ' + word.replace(/(..[^s])s$/, '$1')); });
+  }
+
+  function search(input) {
+    var output = document.querySelector('.found');
+    var buttons = document.querySelectorAll('.find button');
+    var items = Array.from(document.querySelectorAll('.site [data-words]'));
+    var texts = items.map(function (item) { return ' ' + words(item.dataset.words).join(' '); });
+    var level = '';
+    var show = function () {
+      var wanted = words(input.value);
+      var all = wanted.length === 0 && level === '';
+      items.forEach(function (item, i) {
+        item.hidden = !matches(texts[i], wanted) || (level !== '' && item.dataset.level !== level);
+      });
+      document.querySelectorAll('.site section').forEach(function (section) {
+        var shown = section.querySelectorAll('[data-words]:not([hidden])').length;
+        section.hidden = !all && shown === 0;
+        section.querySelectorAll('.family > h2 .small').forEach(function (count) { count.textContent = shown; });
+        document.querySelector('nav a[href="#' + section.id + '"]').hidden = section.hidden;
+      });
+      buttons.forEach(function (button) {
+        button.setAttribute('aria-pressed', String(button.dataset.level === level));
+      });
+      var found = document.querySelectorAll('.family [data-words]:not([hidden])').length;
+      output.textContent = all ? '' : found === 0 ? 'No scenario matches.'
+        : found + (found === 1 ? ' scenario' : ' scenarios');
+    };
     input.closest('.find').hidden = false;
-    var find = function () { search(input, document.querySelector('.found')); };
-    input.addEventListener('input', find);
-    document.querySelectorAll('[data-find]').forEach(function (button) {
+    input.addEventListener('input', show);
+    addEventListener('pageshow', show); // the browser may have restored the text
+    buttons.forEach(function (button) {
       button.addEventListener('click', function () {
-        input.value = input.value === button.dataset.find ? '' : button.dataset.find;
-        find();
+        level = level === button.dataset.level ? '' : button.dataset.level;
+        show();
       });
     });
+  }
+
+  /** A link to a section that is now in the catalogue leads there. */
+  function forward() {
+    var link = document.getElementById(location.hash.slice(1));
+    if (link && link.matches('.moved a')) {
+      location.replace(link.getAttribute('href') || '');
+    }
+  }
+
+  if (document.querySelector('main.site')) {
+    forward();
+    addEventListener('hashchange', forward);
     ticks();
     addEventListener('pageshow', ticks);
+    document.querySelectorAll('#find').forEach(search);
   }
 }());

@@ -1,5 +1,6 @@
 package dev.anachron.run.course;
 
+import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.base.Digits;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
@@ -26,10 +27,18 @@ final class Prices {
                 .toList();
         if (names.containsAll(LEVELS)) {
             for (Judged judged : report.variants()) {
-                prices.put(judged.variant().name(), price(judged));
+                prices.put(judged.variant().name(), where(judged) + price(judged));
             }
         }
         return prices;
+    }
+
+    /** The cluster, since the same level has another price in another one. */
+    private static String where(Judged judged) {
+        Cluster cluster = judged.variant().setup().cluster();
+        int regions = cluster.regions().nodes().size();
+        return cluster.nodes().size() + " nodes" + (regions > 1 ? " in " + regions + " regions" : "")
+                + ": ";
     }
 
     /**
@@ -42,10 +51,10 @@ final class Prices {
                 .flatMap(cut ->
                         cut.sides().stream().min(Comparator.comparingDouble(Side::available)));
         if (worse.isPresent()) {
-            return "Cut off from the majority: " + worse.get().answered() + " answered";
+            return "cut off from the majority, " + worse.get().answered() + " answered";
         }
         double stale = judged.measure("staleness.max");
-        return "A read takes " + millis(judged.measure("latency.read.p50")) + ", and is "
+        return "a read takes " + millis(judged.measure("latency.read.p50")) + ", and is "
                 + (stale > 0 ? "up to " + millis(stale) + " out of date" : "never out of date");
     }
 

@@ -1,8 +1,9 @@
 package dev.anachron.run.course;
 
+import dev.anachron.page.SiteView.Link;
+import java.util.TreeSet;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.course.Exercise;
-import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
@@ -36,17 +37,15 @@ import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a static site: the pages of many scenarios, and an index. */
+/** Writes a static site: the pages of many scenarios, an index and a catalogue. */
 public final class Site {
     /** The limit of pages made in parallel, since each needs memory for the traces of a scenario's variants. */
     public static final int PAGES_AT_MOST = 4;
 
-    private static final String INDEX = "index.html";
-
     private final SiteFolder folder;
     private final Path scratch;
     private final String version;
-    private final Syllabus syllabus;
+    private final SiteMap map;
     private final String address;
 
     /**
@@ -56,12 +55,11 @@ public final class Site {
      * @param address the address of the published site, which ends with a slash; empty if it is not
      *     known
      */
-    public Site(
-            SiteFolder folder, Path scratch, String version, Syllabus syllabus, String address) {
+    public Site(SiteFolder folder, Path scratch, String version, SiteMap map, String address) {
         this.folder = folder;
         this.scratch = scratch;
         this.version = version;
-        this.syllabus = syllabus;
+        this.map = map;
         this.address = address;
     }
 
@@ -92,7 +90,7 @@ public final class Site {
 
     /** Runs a scenario and writes its page. Several of these tasks may run in parallel. */
     public Callable<Written> writing(Part part) {
-        return writing(part, part.loaded().scenario().name() + ".html");
+        return writing(part, SiteMap.page(part.loaded().scenario().name()));
     }
 
     /** Runs a scenario and writes its page into a file of this name. */
@@ -101,10 +99,11 @@ public final class Site {
             try (TraceStores stores = new TraceStores(scratch, TraceStores.room(pagesAtOnce()))) {
                 Report report = report(part, stores);
                 PageView page = PageView.of(report, FilmText::of);
-                String level = syllabus.level(report.scenario().name()).word();
+                String level = map.syllabus().level(report.scenario().name()).word();
                 SiteView.Entry entry = SiteView.Entry.of(
                         part.family(), level, report.scenario().tags(), page);
-                ReportPage.Place place = new ReportPage.Place(INDEX, address, file);
+                ReportPage.Place place =
+                        new ReportPage.Place(map.catalogue(), address, file, map.links(file));
                 folder.add(file, Content.of(ReportPage.html(page, part.request(), place, false)));
                 if (file.equals(entry.file())) { // exercises share the picture of their scenario
                     folder.add(
@@ -131,29 +130,32 @@ public final class Site {
     }
 
     /**
-     * Writes the index, and moves the site to its place.
+     * Writes the index and the catalogue, and moves the site to its place.
      *
      * @param playground the page on which readers write scenarios; null for none
-     * @param exercises the names of the lessons whose exercises have a page
      */
-    public void finish(List<Written> pages, @Nullable Written playground, List<String> exercises)
+    public void finish(List<Written> pages, @Nullable Written playground)
             throws CannotWriteException {
         String editor = playground == null ? "" : playground.entry().file();
-        folder.add(INDEX, Content.of(ReportPage.html(index(pages, exercises), editor)));
+        for (String file : new TreeSet<>(List.of(SiteView.INDEX, map.catalogue()))) {
+            folder.add(file, Content.of(ReportPage.html(view(file, pages), editor)));
+        }
         for (var script : ReportPage.engineScripts().entrySet()) {
             folder.add(script.getKey(), Content.of(script.getValue()));
         }
         folder.finish();
     }
 
-    private SiteView index(List<Written> pages, List<String> exercises) {
+    private SiteView view(String file, List<Written> pages) {
         List<Entry> entries = pages.stream().map(Written::entry).toList();
-        List<Chapter> chapters = chapters(entries, exercises);
+        List<Chapter> chapters = chapters(entries);
         return new SiteView(
                 version,
-                chapters.isEmpty() ? "" : syllabus.title(),
+                file,
+                map.catalogue(),
+                chapters.isEmpty() ? "" : map.syllabus().title(),
                 chapters,
-                syllabus.choices().stream()
+                map.syllabus().choices().stream()
                         .map(choice -> new Advice(
                                 choice.data(),
                                 choice.need(),
@@ -166,11 +168,11 @@ public final class Site {
     }
 
     /** Lessons whose scenario is not in the site are left out. */
-    private List<Chapter> chapters(List<Entry> entries, List<String> exercises) {
+    private List<Chapter> chapters(List<Entry> entries) {
         Map<String, List<Step>> chapters = new LinkedHashMap<>();
         String title = "";
         int number = 0;
-        for (Lesson lesson : syllabus.lessons()) {
+        for (Lesson lesson : map.syllabus().lessons()) {
             title = lesson.part().isEmpty() ? title : lesson.part();
             Optional<Entry> entry = SiteView.find(entries, lesson.scenario());
             if (entry.isPresent()) {
@@ -180,7 +182,7 @@ public final class Site {
                                 entry.get(),
                                 lesson.teaches(),
                                 lesson.exercises().stream().map(Exercise::task).toList(),
-                                exercises.contains(lesson.scenario()) ? Courses.file(lesson) : "",
+                                map.exercisesOf(lesson),
                                 questions(lesson, entries)));
             }
         }
@@ -204,7 +206,7 @@ public final class Site {
                 .filter(page -> page.prices().containsKey(variant))
                 .map(page -> new Price(
                         Objects.requireNonNull(page.prices().get(variant)),
-                        page.entry().file()))
+                        new Link(page.entry().name(), page.entry().link(variant).address())))
                 .toList();
     }
 }

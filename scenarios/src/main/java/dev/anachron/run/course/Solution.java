@@ -8,7 +8,6 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.Exercise;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Judged.Met;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
@@ -37,26 +36,18 @@ public record Solution(List<String> outside, long seed, List<Goal> goals) {
         goals = List.copyOf(goals);
     }
 
-    /**
-     * An expectation of the exercise.
-     *
-     * @param text for example {@code stale-reads: = 0}
-     * @param measured the result
-     */
-    public record Goal(String text, boolean met, String measured) {}
 
     public boolean solved() {
         return outside.isEmpty() && goals.stream().allMatch(Goal::met);
     }
 
-    /** What keeps it from being a solution: {@code stale-reads: = 0, but 265 with seed 7}. */
+    /** What keeps it from being a solution: {@code stale-reads is 265, but must be 0 (seed 7)}. */
     public String missing() {
         return Stream.concat(
                         outside.stream().map(change -> "'change' does not allow " + change),
                         goals.stream()
                                 .filter(goal -> !goal.met())
-                                .map(goal -> goal.text() + ", but " + goal.measured()
-                                        + " with seed " + seed))
+                                .map(goal -> goal.result() + " (seed " + seed + ")"))
                 .collect(Collectors.joining("; "));
     }
 
@@ -98,13 +89,7 @@ public record Solution(List<String> outside, long seed, List<Goal> goals) {
     private static List<Goal> goals(Variant variant, Runs.Simulator simulator, long seed) {
         Simulated run = new Simulated(variant, simulator.run(variant.setup(), seed));
         Judged judged = Judgement.inShort(Runs.probed(List.of(run)).get(0));
-        return judged.expectations().stream().map(met -> goal(judged, met)).toList();
+        return judged.expectations().stream().map(met -> Goal.of(judged, met)).toList();
     }
 
-    /** The result for an expectation. An untested promise does not count as kept. */
-    private static Goal goal(Judged judged, Met met) {
-        return judged.idle(met)
-                ? new Goal(met.expectation().text(), false, "nothing put it to the test")
-                : new Goal(met.expectation().text(), met.met(), met.measured());
-    }
 }

@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Statements of course texts, with the scenarios that test them. They are the tables of
- * {@code docs/reference/textbooks.md}. In each table the title of one column begins with "the
- * text", and another column has the result.
+ * Statements of course texts, with the scenarios that test them. They are the table of
+ * {@code docs/reference/textbooks.md} with the column "the text says", whose last column has the
+ * result. The other tables there help only readers of particular texts.
  */
 public final class TextbookClaims {
     private static final String FILE = "textbooks.md";
@@ -28,7 +28,6 @@ public final class TextbookClaims {
 
     private final List<Entry> entries;
     private final List<Saying> found = new ArrayList<>();
-    private String section = "";
     private List<String> titles = List.of();
 
     private TextbookClaims(List<Entry> entries) {
@@ -48,9 +47,6 @@ public final class TextbookClaims {
     }
 
     private void line(String line) {
-        if (line.startsWith("## ")) {
-            section = plain(line.substring(3));
-        }
         if (!line.startsWith("|")) {
             titles = List.of();
             return;
@@ -67,7 +63,7 @@ public final class TextbookClaims {
     }
 
     private void row(List<String> cells) {
-        int says = column("the text");
+        int says = column("the text says");
         int run = column("run");
         if (says < 0 || run < 0 || cells.size() < titles.size()) {
             return;
@@ -79,7 +75,7 @@ public final class TextbookClaims {
                 .toList();
         if (!links.isEmpty()) {
             String result = cells.size() - 1 == run ? "" : cells.get(cells.size() - 1);
-            found.add(new Saying(plain(cells.get(says)), section, links, plain(result)));
+            found.add(new Saying(plain(cells.get(says)), links, plain(result)));
         }
     }
 

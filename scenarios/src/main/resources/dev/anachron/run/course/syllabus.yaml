@@ -7,14 +7,14 @@ lessons:
     teaches: You know why a reader can see time run backwards, and two ways to prevent it.
     exercises:
       - task: The number that c2 sees must never go down.
-        change: [clients.c2]
+        change: [clients.c2.consistency, clients.c2.routing, clients.c2.guarantee]
         goal: { monotonic-reads: holds }
         hint: It goes down when c2 changes to a replica that is further behind.
         solution: { clients.c2.routing: sticky }
       - task: The same, but c2 goes on asking all replicas in turn.
         change: [clients.c2.guarantee]
         goal: { monotonic-reads: holds }
-        hint: A client can demand a guarantee. A misspelt one is answered with the list of them.
+        hint: A client can demand that a replica has everything that the client has seen. Add a line to c2.
         solution: { clients.c2.guarantee: monotonic-reads }
     questions:
       - ask: You write to the leader and read from a follower at once. What do you see?
@@ -27,7 +27,11 @@ lessons:
     teaches: You can choose between five remedies for the change that vanishes when the page is reloaded.
     exercises:
       - task: alice must always see her own last change, though n3 hears of it a second late.
-        change: [clients.alice]
+        change:
+          - clients.alice.consistency
+          - clients.alice.routing
+          - clients.alice.guarantee
+          - clients.alice.when-behind
         goal: { read-your-writes: holds }
         hint: Either her reads go where her writes went, or they say what they must have seen.
         solution: { clients.alice.guarantee: read-your-writes }
@@ -50,12 +54,12 @@ lessons:
     teaches: You know what each level promises, and have seen its price in milliseconds.
     exercises:
       - task: c2 must see what it wrote itself, and half of its reads must take less than 2 ms.
-        change: [clients.c2]
+        change: [clients.c2.consistency, clients.c2.routing, clients.c2.guarantee, clients.c2.when-behind]
         goal: { read-your-writes: holds, latency.read.p50: "< 2ms" }
         hint: The leader is an ocean away. Which level lets the replica next door answer?
         solution: { clients.c2.consistency: session, clients.c2.routing: sticky, clients.c2.when-behind: leader }
       - task: No answer may be more than 500 ms out of date, and half of the reads must take less than 2 ms.
-        change: [clients.c2]
+        change: [clients.c2.consistency, clients.c2.routing, clients.c2.guarantee, clients.c2.when-behind]
         goal: { staleness.max: "<= 500ms", latency.read.p50: "< 2ms" }
         hint: One level has its limit in its name. The cluster's max-staleness sets it.
         solution: { clients.c2.consistency: bounded, clients.c2.routing: sticky, clients.c2.when-behind: leader }
@@ -83,7 +87,11 @@ lessons:
     teaches: You can say for each side of a partition what still works, and what the choice costs.
     exercises:
       - task: Serve both clients 90 % of the time, also during the partition, and lose no write that was acknowledged.
-        change: [clients]
+        change:
+          - clients.inside.consistency
+          - clients.inside.routing
+          - clients.outside.consistency
+          - clients.outside.routing
         goal: { availability: "> 0.9", lost-writes: "= 0" }
         hint: Reads can do without a majority, if an old value is good enough. Writes cannot.
         solution:
@@ -114,7 +122,11 @@ lessons:
     start: last-write-wins
     exercises:
       - task: Nothing that was put into the cart may be lost, and both sides must be able to go on shopping.
-        change: [cluster.settings]
+        change:
+          - cluster.settings.versions
+          - cluster.settings.read-quorum
+          - cluster.settings.write-quorum
+          - cluster.settings.read-repair
         goal: { lost-items: "= 0", availability: "> 0.9" }
         hint: The store must notice that neither version has seen the other.
         solution: { cluster.settings.versions: dotted }
@@ -131,7 +143,7 @@ lessons:
     teaches: You know what R + W > N promises, and what it does not.
     exercises:
       - task: Once a client has read the new value, no later read may return the old one.
-        change: [cluster.settings]
+        change: [cluster.settings.read-quorum, cluster.settings.write-quorum, cluster.settings.read-repair]
         goal: { linearizable: holds }
         hint: A reader can bring the new value to a majority before it answers. Look for read-repair.
         solution: { cluster.settings.read-repair: blocking }
@@ -163,7 +175,12 @@ lessons:
     teaches: You know who wins when the last write wins, and what a wrong clock can destroy.
     exercises:
       - task: Lose no write that was acknowledged. The clock of n1 stays as it is.
-        change: [cluster.settings, clients]
+        change:
+          - cluster.settings.order
+          - cluster.settings.versions
+          - cluster.settings.read-quorum
+          - cluster.settings.write-quorum
+          - cluster.settings.read-repair
         goal: { lost-writes: "= 0", read-your-writes: holds }
         hint: Versions can be ordered without clocks.
         solution: { cluster.settings.order: read-first, cluster.settings.read-repair: blocking }
@@ -180,7 +197,7 @@ lessons:
     exercises:
       - task: >-
           No acknowledged write may be lost when the primary dies, and clients must not wait for more than a second.
-        change: [cluster.settings]
+        change: [cluster.settings.replication, cluster.settings.acks, cluster.settings.failover-after]
         goal: { lost-writes: "= 0", unavailable-for: "< 1s" }
         hint: How many backups must have a write before the primary answers? All of them is one too many.
         solution: { cluster.settings.replication: semi-sync }
@@ -197,7 +214,7 @@ lessons:
       - task: Five servers start at the same moment. Let them serve their clients within a second.
         change: [cluster.settings.election-timeout]
         goal: { unavailable-for: "< 1s", election-safety: holds }
-        hint: "A range is written like this: 100ms..500ms."
+        hint: They all wait equally long, so each votes for itself.
         solution: { cluster.settings.election-timeout: 150ms..300ms }
     questions:
       - ask: What does the FLP theorem say?
@@ -211,14 +228,18 @@ lessons:
     teaches: You know why a leader must ask before it answers.
     exercises:
       - task: c1 must never be told an old value.
-        change: [cluster.settings]
+        change: [cluster.settings.reads, cluster.settings.check-quorum, cluster.settings.election-timeout]
         goal: { stale-reads: "= 0", linearizable: holds }
         hint: The old leader could ask the others whether it still leads.
         solution: { cluster.settings.reads: read-index }
       - task: >-
           Make every read fresh without losing availability: no client may wait for more than a second. You may move
           c1 to the other side of the partition, but the leader stays cut off.
-        change: [cluster.settings, faults.1.partition]
+        change:
+          - cluster.settings.reads
+          - cluster.settings.check-quorum
+          - cluster.settings.election-timeout
+          - faults.1.partition
         goal: { stale-reads: "= 0", linearizable: holds, unavailable-for: "< 1s" }
         hint: On the smaller side you can have fresh answers or quick ones. On the other side you can have both.
         solution: { cluster.settings.reads: read-index, faults.1.partition: [[leader], [others, c1, c2]] }

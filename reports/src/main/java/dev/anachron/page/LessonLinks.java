@@ -1,0 +1,15 @@
+package dev.anachron.page;
+
+/**
+ * The links from a page of a course to the other pages of its lesson, and to the next lesson.
+ *
+ * @param number the place of the lesson in the course, from 1; 0 for a page outside a course
+ * @param lessons the number of lessons in the course
+ * @param lesson the file of the lesson
+ * @param exercises the file of its exercises; empty if it has none
+ * @param next the file of the next lesson; empty after the last one
+ */
+public record LessonLinks(int number, int lessons, String lesson, String exercises, String next) {
+    /** For a page outside a course. */
+    public static final LessonLinks NONE = new LessonLinks(0, 0, "", "", "");
+}

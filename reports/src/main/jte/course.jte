@@ -1,0 +1,46 @@
+@import dev.anachron.page.SiteView
+@param SiteView page
+@if(!page.chapters().isEmpty())
+<section id="course">
+<ol class="catalogue lessons">
+@for(var chapter : page.chapters())
+@for(var step : chapter.steps())
+<li>
+<a class="card" href="${step.entry().file()}">@template.thumbnail(thumbnail = step.entry().thumbnail())
+<span class="kicker"><b>${step.number()}</b>@if(!chapter.title().isEmpty()) · ${chapter.title()}@endif</span>
+<strong>${step.entry().question()}</strong></a>
+<p class="story">${step.teaches()}</p>
+<p class="ways"><a href="${step.entry().file()}#predict">Predict first</a>
+@if(!step.exercises().isEmpty())<a href="${step.exercises()}" data-exercises="${step.entry().name()}">${step.tasks().size() == 1 ? "1 exercise" : step.tasks().size() + " exercises"}</a>@endif</p>
+</li>
+@endfor
+@endfor
+</ol>
+</section>
+@endif
+@if(!page.advice().isEmpty())
+<section id="choose">
+<h2>What is your data?</h2>
+<p class="story">Find the row that is like yours. The level follows from what an old value, or no answer, would do. Each price was measured in the run that it names, so compare prices of the same scenario.</p>
+<div class="scroll"><table class="advice">
+<thead><tr><th scope="col">Data</th><th scope="col">Ask yourself</th><th scope="col">Level</th><th scope="col">Price</th></tr></thead>
+<tbody>
+@for(var advice : page.advice())
+<tr><th scope="row">${advice.data()}</th><td>${advice.need()}</td><td><strong>${advice.level()}</strong></td>
+<td><ul>@for(var price : advice.prices())<li>${price.text()} (<a href="${price.run().address()}">${price.run().name()}</a>)</li>@endfor</ul></td></tr>
+@endfor
+</tbody>
+</table></div>
+</section>
+@endif
+@if(page.asks())
+<section id="questions">
+<h2>Exam and interview questions</h2>
+<p class="story">Answer aloud, then open the question. The link leads to the run that proves the answer.</p>
+<ul class="sayings">
+@for(var chapter : page.chapters())@for(var step : chapter.steps())@for(var question : step.questions())
+<li><details><summary>${question.ask()}</summary><p>${question.answer()} <a href="${question.proof().address()}">${question.proof().name()}</a></p></details></li>
+@endfor@endfor@endfor
+</ul>
+</section>
+@endif

@@ -1,0 +1,88 @@
+package dev.anachron.load.course;
+
+import dev.anachron.client.Guarantee;
+import dev.anachron.client.ReadPolicies;
+import dev.anachron.client.ReadPolicy;
+import dev.anachron.client.WhenBehind;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.ClientPlan;
+import dev.anachron.scenario.Setup.Cluster;
+import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Service;
+import dev.anachron.spi.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A setting that an exercise allows readers to change.
+ *
+ * @param path as in {@code --set}
+ * @param values its values in words: {@code none, async, blocking}, {@code a whole number}
+ * @param meaning one sentence
+ */
+public record AllowedSetting(String path, String values, String meaning) {
+    /** The settings of the protocol and those for the clients' reads, as far as the exercise allows them. */
+    public static List<AllowedSetting> of(Exercise exercise, Setup setup) {
+        List<AllowedSetting> all = new ArrayList<>();
+        for (Setting setting : setup.cluster().protocol().settings()) {
+            all.add(below("cluster.settings", setting));
+        }
+        List<Setting> reading = reading(setup.cluster());
+        for (ClientPlan client : setup.clients()) {
+            String path = "clients." + client.settings().id().name();
+            reading.forEach(setting -> all.add(below(path, setting)));
+        }
+        return all.stream().filter(setting -> exercise.allows(setting.path())).toList();
+    }
+
+    private static List<Setting> reading(Cluster cluster) {
+        Service service = cluster.service(cluster.shards().all().get(0));
+        List<Setting> settings = new ArrayList<>();
+        settings.add(choice(
+                "consistency",
+                service.reads().stream().map(ConsistencyLevel::text),
+                "The level of the client's reads."));
+        settings.add(choice(
+                "routing",
+                ReadPolicies.ALL.stream().map(ReadPolicy::name),
+                "Which node it asks: the leader, a random one, always the first one that it sees,"
+                        + " or the leader for a minute after a write."));
+        if (service.heedsTokens()) {
+            settings.add(choice(
+                    "guarantee",
+                    Stream.of(Guarantee.values()).map(Guarantee::text),
+                    "What a replica must have applied before it answers this client."));
+            settings.add(choice(
+                    "when-behind",
+                    Stream.of(WhenBehind.values()).map(WhenBehind::text),
+                    "Which node it asks next if a replica is too far behind."));
+        }
+        return settings;
+    }
+
+    private static Setting choice(String name, Stream<String> choices, String meaning) {
+        return Setting.choice(name, "", choices.toList(), meaning);
+    }
+
+    private static AllowedSetting below(String path, Setting setting) {
+        return new AllowedSetting(path + "." + setting.name(), values(setting), setting.meaning());
+    }
+
+    private static String values(Setting setting) {
+        return switch (setting.kind()) {
+            case CHOICE -> String.join(", ", setting.choices());
+            case NAMES -> "a list of " + String.join(", ", setting.choices());
+            case FLAG -> "true, false";
+            case DURATION, SIGNED_DURATION, LATENCY -> "a duration such as 50ms";
+            case DURATION_RANGE -> "a duration such as 50ms, or a range such as 50ms..80ms";
+            case DURATIONS -> "a list such as [0ms, 25ms]";
+            case NUMBER, NODES, PEERS -> "a whole number";
+            case DECIMAL -> "a number";
+            case SHARE -> "a share such as 5%";
+            case SIZE -> "a size such as 64KB";
+            case BANDWIDTH -> "a bandwidth such as 1MB/s";
+            case WORD -> "a word";
+        };
+    }
+}

@@ -1,0 +1,296 @@
+package dev.anachron.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import dev.anachron.cli.Ran;
+import dev.anachron.library.Library;
+import dev.anachron.load.Loaded;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.course.Exercise;
+import dev.anachron.load.course.Syllabus;
+import dev.anachron.load.course.Syllabus.Lesson;
+import dev.anachron.load.variant.SetOption;
+import dev.anachron.load.yaml.Changes;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.load.yaml.TreeParser;
+import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.result.SiteFolder;
+import dev.anachron.run.course.Courses;
+import dev.anachron.run.course.Site;
+import dev.anachron.run.course.SiteMap;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Told;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A site as a student uses it. */
+@ExtendWith(Screens.class)
+class CourseTest {
+    private static final Library LIBRARY = new Library();
+    private static final String VERSION = "test";
+
+    /** The bars above the knobs need dozens of runs on each page, and have a test of their own. */
+    private static final String WITHOUT_BARS = "addEventListener('DOMContentLoaded',"
+            + " () => { anachron.marked = () => new Promise(() => {}); })";
+
+    private static final String DRAWING_ON_SCREEN = """
+            () => Array.from(document.querySelectorAll('#' + Anachron.stage.film.anchor + ' canvas'))
+              .some(drawing => {
+                const box = drawing.getBoundingClientRect();
+                return getComputedStyle(drawing).visibility === 'visible'
+                  && box.height > 0 && box.top >= 0 && box.bottom <= innerHeight
+                  && new Set(drawing.getContext('2d').getImageData(0, 0, drawing.width, drawing.height / 2).data).size > 2;
+              })""";
+
+    private static final String IN_SIGHT = """
+            one => {
+              const box = one.getBoundingClientRect();
+              return [box.top + 2, box.bottom - 2].every(y => one.contains(document.elementFromPoint(box.left + box.width / 2, y)));
+            }""";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aStudentPredictsAndSolvesFromTheFirstLessonToTheLast(Screen screen) throws Exception {
+        Syllabus syllabus = Courses.shipped(LIBRARY.names());
+        try (Opened opened = withLinks(screen.running(course(syllabus), ""))) {
+            Page page = opened.page();
+            page.addInitScript(WITHOUT_BARS);
+            Locator next = page.getByText("Begin with lesson 1");
+            for (Lesson lesson : syllabus.lessons()) {
+                follow(opened, next, lesson.scenario() + ".html");
+                predict(opened, lesson);
+                follow(opened, page.locator(".question a:text('Exercises')"), Courses.file(lesson));
+                solve(opened, lesson);
+                next = page.locator(".verdict a:text('Next lesson')");
+            }
+            assertThat(next.count()).isZero();
+
+            page.getByText("All lessons").first().click();
+            page.waitForURL("**/index.html");
+            assertThat(page.locator("[data-exercises]").allTextContents())
+                    .hasSameSizeAs(syllabus.lessons())
+                    .allSatisfy(link -> assertThat(link).matches("(\\d+) \\w+ \\(\\1 solved\\)"));
+        }
+    }
+
+    private static void follow(Opened opened, Locator link, String file) {
+        link.click();
+        opened.page().waitForURL(url -> url.contains("/" + file));
+        opened.ready();
+    }
+
+    /** Answers each of the author's questions, wrongly and rightly in turn. */
+    private static void predict(Opened opened, Lesson lesson) {
+        Page page = opened.page();
+        Locator card = page.locator(".question");
+        Locator answer = page.locator("header.answer .lead");
+        int questions = page.locator(".asked > [data-own=true]").count();
+        assertThat(questions).as(lesson.scenario()).isPositive();
+        for (int i = 0; i < questions; i++) {
+            String count = "Question " + (i + 1) + " of " + questions;
+            String where = lesson.scenario() + ", " + count;
+            assertThat(card.locator(".count").textContent()).as(where).startsWith(count);
+            opened.until(DRAWING_ON_SCREEN);
+            assertThat(card.evaluate(IN_SIGHT)).as(where).isEqualTo(true);
+            assertThat(answer.isVisible()).as(where).isFalse();
+            assertThat(page.evaluate("Anachron.stage.cast"))
+                    .as("%s: arrows of the story", where)
+                    .isNull();
+
+            boolean right = i % 2 == 1;
+            Object choice = page.evaluate(
+                    "([i, right]) => Anachron.lesson.asked[i].choices"
+                            + ".findIndex(one => (one === Anachron.lesson.asked[i].right) === right)",
+                    List.of(i, right));
+            card.locator(".choices button").nth((Integer) choice).click();
+            assertThat(card.locator("h2").textContent()).as(where).startsWith(right ? "✓" : "✕");
+            opened.until("Anachron.stage.at > Anachron.lesson.asked[" + i + "].stop");
+            card.locator("button:text('Next')").click();
+        }
+        assertThat(card.textContent())
+                .contains("You predicted " + (questions / 2) + " of " + questions)
+                .contains(answer.textContent().strip());
+    }
+
+    private static void solve(Opened opened, Lesson lesson) throws Exception {
+        Page page = opened.page();
+        Locator text = page.locator(".editor textarea");
+        String start = text.inputValue();
+        assertThat(verdicts(opened))
+                .as(lesson.scenario())
+                .hasSameSizeAs(lesson.exercises())
+                .allSatisfy(verdict -> assertThat(verdict).contains("Not solved yet.✕ "));
+        for (int i = 0; i < lesson.exercises().size(); i++) {
+            Exercise exercise = lesson.exercises().get(i);
+            Locator task = page.locator(".tasks > li").nth(i);
+            assertThat(task.locator(".allowed code:visible").allTextContents())
+                    .containsAll(exercise.solution().stream()
+                            .map(set -> set.substring(0, set.indexOf('=')))
+                            .toList());
+
+            text.fill(changed(start, exercise.solution()));
+            page.locator(".editor button:text('Run')").click();
+            assertThat(verdicts(opened).get(i)).as(exercise.task()).endsWith("✓ Solved.");
+            assertThat(page.locator(".verdict").evaluate(IN_SIGHT))
+                    .as(exercise.task())
+                    .isEqualTo(true);
+        }
+    }
+
+    private static List<String> verdicts(Opened opened) {
+        opened.until("!Anachron.experiment.running"
+                + " && !document.querySelector('.verdict').textContent.includes('Checking')");
+        return opened.page().locator(".verdict .attempt").allTextContents();
+    }
+
+    @Test
+    void aLessonAndItsExercisesLinkToEachOtherAndAForbiddenChangeIsNamed(Screen screen)
+            throws Exception {
+        Syllabus all = Courses.shipped(LIBRARY.names());
+        Lesson lesson = all.lessons().get(0);
+        Path index = course(new Syllabus(all.title(), List.of(lesson), all.levels(), List.of()));
+        try (Opened opened = withLinks(screen.running(index, ""))) {
+            Page page = opened.page();
+            page.addInitScript(WITHOUT_BARS);
+            follow(opened, page.locator("[data-exercises]"), Courses.file(lesson));
+            Locator text = page.locator(".editor textarea");
+            List<String> sets = new ArrayList<>(lesson.exercises().get(0).solution());
+            sets.add("duration=6543ms");
+            text.fill(changed(text.inputValue(), sets));
+            text.press("Control+Enter");
+            assertThat(verdicts(opened).get(0))
+                    .contains("this task does not allow your change", "Undo this change: duration");
+
+            Locator exam = page.locator(".exercises .sayings details").first();
+            assertThat(exam.locator("p").isVisible()).isFalse();
+            exam.locator("summary").click();
+            assertThat(exam.locator("p").isVisible()).isTrue();
+
+            follow(opened, page.getByText("Lesson 1 of 1").first(), lesson.scenario() + ".html");
+            Locator answer = page.locator("header.answer .lead");
+            assertThat(answer.isVisible()).isTrue();
+            page.locator(".lessonlinks a:text('Predict first')").first().click();
+            opened.until("Anachron.lesson.on && (" + DRAWING_ON_SCREEN + ")()");
+            assertThat(answer.isVisible()).isFalse();
+        }
+    }
+
+    @Test
+    void theCatalogueShowsJustTheScenariosThatMatch(Screen screen) throws Exception {
+        Path syllabus = Files.writeString(folder.resolve("syllabus.yaml"), """
+                course: Own
+                lessons: [{ scenario: one }]
+                levels: { first: [three] }
+                """);
+        Path site = folder.resolve("site");
+        Ran ran = Ran.of(
+                "site",
+                "--out",
+                site.toString(),
+                "--syllabus",
+                syllabus.toString(),
+                scenario("one", "Who has the lock?", "Nothing happens.", "split-brain"),
+                scenario("two", "Is the clock right?", "A story of split brain.", "2pc"),
+                scenario("three", "Is the brain locked?", "Nothing happens.", "other"));
+        assertThat(ran.code()).as(ran.err()).isZero();
+        try (Opened opened = withLinks(screen.open(site.resolve("index.html")))) {
+            Page page = opened.page();
+            assertThat(page.locator(".family").count()).isZero();
+            page.navigate(page.url() + "#family-scenarios"); // as in a link of an earlier version
+            page.waitForURL("**/catalogue.html#family-scenarios");
+
+            assertThat(found(page, "")).containsExactly("three", "one", "two");
+            assertThat(found(page, "split brain")).containsExactly("one", "two");
+            assertThat(found(page, "Split-Brain")).containsExactly("one", "two");
+            assertThat(found(page, "2PC")).containsExactly("two");
+            assertThat(found(page, "paxos")).isEmpty();
+            assertThat(found(page, "locks")).containsExactly("three", "one");
+            assertThat(page.locator(".found").textContent()).isEqualTo("2 scenarios");
+            page.locator("button:text('second level')").click();
+            assertThat(found(page, "locks")).containsExactly("one");
+            assertThat(found(page, "")).containsExactly("one", "two");
+        }
+    }
+
+    private String scenario(String name, String question, String story, String tag)
+            throws Exception {
+        String yaml = "name: " + name + "\nquestion: " + question + "\nstory: " + story
+                + "\ntags: [" + tag + "]\nduration: 100ms\ncluster: { protocol: raft, nodes: 1 }\n";
+        return Files.writeString(folder.resolve(name + ".yaml"), yaml).toString();
+    }
+
+    private static List<String> found(Page page, String words) {
+        page.locator("#find").fill(words);
+        return page.locator(".card:visible").all().stream()
+                .map(card -> card.getAttribute("href").replace(".html", ""))
+                .toList();
+    }
+
+    /** Lets the page open the other files of its site. */
+    private static Opened withLinks(Opened opened) {
+        String site = opened.page().url().replaceFirst("[^/]*$", "");
+        opened.page().route(url -> url.startsWith(site), Route::resume);
+        return opened;
+    }
+
+    /** The text with changes, each as {@code path=value}. */
+    private static String changed(String yaml, List<String> sets) throws Exception {
+        Problems problems = new Problems();
+        Mapping tree = (Mapping)
+                Objects.requireNonNull(TreeParser.parse(new Source("start.yaml", yaml), problems));
+        for (String set : sets) {
+            tree = Changes.apply(
+                    tree, Objects.requireNonNull(SetOption.parse(set, problems)), problems);
+        }
+        problems.throwIfAny();
+        return TreeWriter.write(tree);
+    }
+
+    /** The index of a site with these lessons. The command would leave out exercises in a build without the engine. */
+    private Path course(Syllabus syllabus) throws Exception {
+        List<String> names = syllabus.lessons().stream().map(Lesson::scenario).toList();
+        Path out = folder.resolve("site");
+        try (SiteFolder files = SiteFolder.begin(out)) {
+            Site site = new Site(files, folder, VERSION, new SiteMap(syllabus, names, names), "");
+            List<Site.Written> pages = new ArrayList<>();
+            for (Lesson lesson : syllabus.lessons()) {
+                Source source = LIBRARY.find(lesson.scenario());
+                pages.add(site.writing(withAskedVariants(source)).call());
+                site.writing(Courses.practice(lesson, source, VERSION).part(), Courses.file(lesson))
+                        .call();
+            }
+            site.finish(pages, null);
+        }
+        return out.resolve("index.html");
+    }
+
+    /** The other variants would only take time. */
+    private static Site.Part withAskedVariants(Source source) throws Exception {
+        Scenario whole = ScenarioLoader.load(source, Overrides.NONE).scenario();
+        List<String> asked = Stream.concat(
+                        Stream.of(whole.variants().get(0).name()),
+                        whole.told().questions().stream().map(Told.Question::variant))
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+        Overrides some = new Overrides(List.of(), null, asked);
+        Loaded loaded = ScenarioLoader.load(source, some);
+        String request = Embedded.of(source, some, whole.name(), VERSION, whole.seed());
+        return new Site.Part("lessons", loaded, "anachron run " + whole.name(), request);
+    }
+}
