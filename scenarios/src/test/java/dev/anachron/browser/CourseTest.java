@@ -50,9 +50,13 @@ class CourseTest {
             () => Array.from(document.querySelectorAll('#' + Anachron.stage.film.anchor + ' canvas'))
               .some(drawing => {
                 const box = drawing.getBoundingClientRect();
-                return getComputedStyle(drawing).visibility === 'visible'
-                  && box.height > 0 && box.top >= 0 && box.bottom <= innerHeight
-                  && new Set(drawing.getContext('2d').getImageData(0, 0, drawing.width, drawing.height / 2).data).size > 2;
+                if (getComputedStyle(drawing).visibility !== 'visible'
+                    || box.height === 0 || box.top < 0 || box.bottom > innerHeight) {
+                  return false;
+                }
+                const copy = new OffscreenCanvas(64, 64).getContext('2d');
+                copy.drawImage(drawing, 0, 0, 64, 64);
+                return new Set(copy.getImageData(0, 0, 64, 64).data).size > 2;
               })""";
 
     private static final String IN_SIGHT = """

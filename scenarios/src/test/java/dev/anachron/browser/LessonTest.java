@@ -81,9 +81,9 @@ class LessonTest {
                             .doesNotContain("old value");
                 }
                 assertThat(page.locator(
-                                        ".lesson .badge.bad:visible, .violation:visible, .beside:visible")
+                                        ":is(.badge.bad, .violation, .beside):not(#legend *):visible")
                                 .count())
-                        .isEqualTo(1); // the one that the legend explains
+                        .isZero();
                 assertThat(page.evaluate("Array.from(document.querySelectorAll('.strip"
                                 + " canvas'), one => one.getAttribute('aria-label'))"
                                 + ".filter(told => told.includes('old value')).length"))
