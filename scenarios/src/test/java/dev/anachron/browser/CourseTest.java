@@ -112,9 +112,9 @@ class CourseTest {
             opened.until(DRAWING_ON_SCREEN);
             assertThat(card.evaluate(IN_SIGHT)).as(where).isEqualTo(true);
             assertThat(answer.isVisible()).as(where).isFalse();
-            assertThat(page.evaluate("Anachron.stage.cast"))
-                    .as("%s: arrows of the story", where)
-                    .isNull();
+            assertThat(page.evaluate("Anachron.stage.cast === null"))
+                    .as("%s: no arrows of the story", where)
+                    .isEqualTo(true);
 
             boolean right = i % 2 == 1;
             Object choice = page.evaluate(

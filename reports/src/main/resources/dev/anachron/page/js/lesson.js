@@ -171,8 +171,9 @@
         linked = false;
         lesson.restart();
       }
-      addEventListener('hashchange', function () {
-        if (location.hash === '#predict') {
+      addEventListener('hashchange', function (event) {
+        // The player may have written its moment into the address meanwhile.
+        if (/** @type {!HashChangeEvent} */ (event).newURL.endsWith('#predict')) {
           lesson.restart();
         }
       }, { signal: signal });
