@@ -1,43 +1,39 @@
 package dev.anachron.codec.pack;
 
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** Writes bits one after the other, the lowest of each byte first. */
 final class Bits {
-    private byte[] bytes = new byte[64 * 1024];
+    private long[] words = new long[8 * 1024];
     private int size;
-    /** The bits that do not fill four bytes yet. */
+    /** The bits that do not fill a word yet. */
     private long open;
 
     private int count;
 
-    /** At most 32 bits. */
-    void add(int value, int bits) {
-        open |= (long) value << count;
+    /** Fewer than 64 bits. */
+    void add(long value, int bits) {
+        open |= value << count;
         count += bits;
-        if (count >= Integer.SIZE) {
-            putFour();
+        if (count >= Long.SIZE) {
+            if (size == words.length) {
+                words = Arrays.copyOf(words, 2 * size);
+            }
+            words[size++] = open;
+            count -= Long.SIZE;
+            open = value >>> (bits - count);
         }
     }
 
     /** All bytes; zeros fill the last one. */
     byte[] bytes() {
-        int length = size + (count + 7) / 8;
-        putFour();
-        return Arrays.copyOf(bytes, length);
-    }
-
-    private void putFour() {
-        if (size == bytes.length) {
-            bytes = Arrays.copyOf(bytes, 2 * size);
+        byte[] bytes = new byte[size * Long.BYTES + (count + 7) / 8];
+        ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().put(words, 0, size);
+        for (int at = size * Long.BYTES; at < bytes.length; at++) {
+            bytes[at] = (byte) (open >>> (at % Long.BYTES * Byte.SIZE));
         }
-        int four = (int) open;
-        bytes[size] = (byte) four;
-        bytes[size + 1] = (byte) (four >> 8);
-        bytes[size + 2] = (byte) (four >> 16);
-        bytes[size + 3] = (byte) (four >> 24);
-        size += 4;
-        open >>>= Integer.SIZE;
-        count -= Integer.SIZE;
+        return bytes;
     }
 }

@@ -14,6 +14,9 @@ final class DeflateBlocks {
     /** Short enough to adapt to the picture, and long enough that the codes take little space. */
     private static final int BLOCK = 1 << 14;
 
+    private static final int REPEATS_SHIFT = 25;
+    private static final int MOST_REPEATS = 64;
+
     private static final int END_OF_BLOCK = 256;
     private static final int LENGTHS = 257;
     private static final int LONGEST_CODE = 15;
@@ -25,8 +28,8 @@ final class DeflateBlocks {
 
     private final Bits bits = new Bits();
     /**
-     * For each symbol, the byte of a literal; or for a match, its length in the upper half and its
-     * distance minus one in the lower half.
+     * For each symbol, the byte of a literal; or three of them and the sign bit; or for a match, from the lowest bit on: its distance
+     * minus one (16 bits), its length (9 bits), and how often it is repeated.
      */
     private final int[] symbols = new int[BLOCK];
 
@@ -39,11 +42,29 @@ final class DeflateBlocks {
         add(value & 0xFF);
     }
 
+    /** The lowest three bytes as literals, the highest of them first. */
+    void literals(int three) {
+        literals[(three >> 16) & 0xFF]++;
+        literals[(three >> 8) & 0xFF]++;
+        literals[three & 0xFF]++;
+        add(three | Integer.MIN_VALUE);
+    }
+
     /** A copy of 3 to 258 bytes from 1 to 32,768 bytes before. */
     void match(int length, int distance) {
         literals[lengthCode(length)]++;
         distances[distanceCode(distance - 1)]++;
         add((length << 16) | (distance - 1));
+    }
+
+    /** Matches of the greatest length in a row, as empty areas of pictures need them. */
+    void longestMatches(int count, int distance) {
+        for (int left = count; left > 0; left -= MOST_REPEATS) {
+            int repeats = Math.min(left, MOST_REPEATS);
+            literals[lengthCode(LONGEST_MATCH)] += repeats;
+            distances[distanceCode(distance - 1)] += repeats;
+            add(((repeats - 1) << REPEATS_SHIFT) | (LONGEST_MATCH << 16) | (distance - 1));
+        }
     }
 
     /** Ends the stream and returns it. */
@@ -68,11 +89,12 @@ final class DeflateBlocks {
         writeCodes(literal.used(LENGTHS), distance.used(1));
         for (int i = 0; i < size; i++) {
             int symbol = symbols[i];
-            int length = symbol >>> 16;
-            if (length == 0) {
+            if (symbol < 0) {
+                literal.write((symbol >> 16) & 0xFF, (symbol >> 8) & 0xFF, symbol & 0xFF, bits);
+            } else if (symbol < END_OF_BLOCK) {
                 literal.write(symbol, bits);
             } else {
-                writeMatch(length, symbol & 0xFFFF, literal, distance);
+                writeMatch(symbol, literal, distance);
             }
         }
         literal.write(END_OF_BLOCK, bits);
@@ -81,17 +103,21 @@ final class DeflateBlocks {
         Arrays.fill(distances, 0);
     }
 
-    private void writeMatch(int length, int back, HuffmanCode literal, HuffmanCode distance) {
-        literal.write(lengthCode(length), bits);
+    private void writeMatch(int symbol, HuffmanCode literal, HuffmanCode distance) {
+        int length = (symbol & ((1 << REPEATS_SHIFT) - 1)) >>> 16;
+        int code = lengthCode(length);
         int more = length - 3;
-        if (more >= 8 && length < LONGEST_MATCH) {
-            int extra = 29 - Integer.numberOfLeadingZeros(more);
-            bits.add(more & ((1 << extra) - 1), extra);
-        }
-        distance.write(distanceCode(back), bits);
-        if (back >= 4) {
-            int extra = 30 - Integer.numberOfLeadingZeros(back);
-            bits.add(back & ((1 << extra) - 1), extra);
+        int extra = more >= 8 && length < LONGEST_MATCH ? 29 - Integer.numberOfLeadingZeros(more) : 0;
+        int lengthBits = literal.length(code) + extra;
+        int lengthValue = literal.code(code) | ((more & ((1 << extra) - 1)) << literal.length(code));
+        int back = symbol & 0xFFFF;
+        code = distanceCode(back);
+        extra = back >= 4 ? 30 - Integer.numberOfLeadingZeros(back) : 0;
+        int backBits = distance.length(code) + extra;
+        int backValue = distance.code(code) | ((back & ((1 << extra) - 1)) << distance.length(code));
+        long both = lengthValue | ((long) backValue << lengthBits);
+        for (int repeats = symbol >>> REPEATS_SHIFT; repeats >= 0; repeats--) {
+            bits.add(both, lengthBits + backBits);
         }
     }
 

@@ -12,6 +12,7 @@ final class Differences {
     static final byte FILTER_UP = 2;
     static final int BYTES = 3;
 
+    private static final int SHORT_STRETCH = 8;
     private static final int ADLER = 65_521;
     private static final int HIGHEST_BITS = 0x808080;
     private static final int COLOUR = 0xFFFFFF;
@@ -20,6 +21,9 @@ final class Differences {
     final int[] ring;
 
     final int width;
+
+    /** At the beginning of each stretch of zeros in the latest line, its length. */
+    final int[] zeros;
 
     private final int[] pixels;
     private final int lines;
@@ -42,6 +46,7 @@ final class Differences {
         this.lines = lines;
         this.ring = new int[lines * width + 1];
         this.black = new int[width];
+        this.zeros = new int[width];
     }
 
     int height() {
@@ -60,17 +65,20 @@ final class Differences {
         int[] others = line == 0 ? black : pixels;
         int above = Math.max(0, from - width);
         System.arraycopy(black, 0, ring, start, width);
+        System.arraycopy(black, 0, zeros, 0, width);
         sum += FILTER_UP;
         sums += sum * (1 + BYTES * width);
         int x = 0;
         while (x < width) {
             int now = pixels[from + x];
             int then = others[above + x];
-            if (now == then) {
-                // Nineteen of twenty pixels are equal, and this skips many at a time.
-                int same = Arrays.mismatch(
-                        pixels, from + x, from + width, others, above + x, above + width);
-                x = same < 0 ? width : x + same;
+            if (((now ^ then) & COLOUR) == 0) {
+                // The fourth byte of a pixel is undefined, and must not end a stretch.
+                int first = x;
+                do {
+                    x += Math.max(1, same(pixels, from + x, others, above + x, width - x));
+                } while (x < width && ((pixels[from + x] ^ others[above + x]) & COLOUR) == 0);
+                zeros[first] = x - first;
             } else {
                 // With its highest bit set, no byte borrows from the next.
                 int low = (now | HIGHEST_BITS) - (then & ~HIGHEST_BITS);
@@ -90,5 +98,18 @@ final class Differences {
     /** What {@link java.util.zip.Adler32} gives for the lines so far. */
     int checksum() {
         return (int) ((sums << 16) | sum);
+    }
+
+    /** The number of equal pixels from both places on, up to a limit. */
+    static int same(int[] some, int at, int[] others, int otherAt, int most) {
+        // Most stretches are too short to be worth a call that compares many at a time.
+        int few = Math.min(most, SHORT_STRETCH);
+        for (int same = 0; same < few; same++) {
+            if (some[at + same] != others[otherAt + same]) {
+                return same;
+            }
+        }
+        int differs = Arrays.mismatch(some, at, at + most, others, otherAt, otherAt + most);
+        return differs < 0 ? most : differs;
     }
 }

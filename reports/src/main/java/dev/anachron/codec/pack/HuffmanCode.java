@@ -40,6 +40,11 @@ final class HuffmanCode {
         return lengths[symbol];
     }
 
+    /** The bits of a symbol, the first one lowest. */
+    int code(int symbol) {
+        return codes[symbol];
+    }
+
     /** The lengths of the codes up to the last one in use, but at least this many. */
     byte[] used(int least) {
         int size = lengths.length;
@@ -51,6 +56,15 @@ final class HuffmanCode {
 
     void write(int symbol, Bits bits) {
         bits.add(codes[symbol], lengths[symbol]);
+    }
+
+    /** Writes three symbols at once, which is faster. */
+    void write(int first, int second, int third, Bits bits) {
+        int one = lengths[first];
+        int two = one + lengths[second];
+        bits.add(
+                codes[first] | ((long) codes[second] << one) | ((long) codes[third] << two),
+                two + lengths[third]);
     }
 
     private static int used(int[] weights) {

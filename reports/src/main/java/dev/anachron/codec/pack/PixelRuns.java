@@ -2,8 +2,6 @@ package dev.anachron.codec.pack;
 
 import static dev.anachron.codec.pack.Differences.BYTES;
 
-import java.util.Arrays;
-
 /**
  * Compresses the {@link Differences} of a picture by runs of one pixel, and otherwise by the last place
  * with the same two pixels.
@@ -17,11 +15,17 @@ final class PixelRuns {
     /** Copies mostly begin where an earlier one did, so of a long one only the beginning is remembered. */
     private static final int REMEMBERED = 8;
 
+    /** This many pixels that equal those above are written without any search. */
+    private static final int LONG_GAP = 8;
+
     private static final int HASH_BITS = 14;
 
     private final Differences differences;
     private final int[] ring;
     private final int width;
+    /** No pixel that is further back than this is within the window. */
+    private final int reach;
+
     private final DeflateBlocks blocks = new DeflateBlocks();
     /** By the hash of two pixels, the number of the last pixel at which they began plus one; 0 for none. */
     private final int[] places = new int[1 << HASH_BITS];
@@ -38,6 +42,7 @@ final class PixelRuns {
         this.differences = new Differences(pixels, width, within);
         this.ring = differences.ring;
         this.width = width;
+        this.reach = DeflateBlocks.WINDOW / BYTES;
     }
 
     /** The deflate stream. */
@@ -62,34 +67,52 @@ final class PixelRuns {
 
     /** Writes a run, a copy or one pixel; returns the number of pixels. */
     private int write(int at) {
-        int run = at > start && ring[at] == ring[at - 1] ? same(at - 1, at, end - at) : 0;
+        int zeros = differences.zeros[at - start];
+        if (zeros >= LONG_GAP) {
+            blocks.literal((byte) 0);
+            repeat(BYTES * zeros - 1, 1);
+            return zeros;
+        }
+        int run = at > start && ring[at] == ring[at - 1] ? Differences.same(ring, at - 1, ring, at, end - at) : 0;
         int copied = run < GOOD_RUN ? copy(at, Math.max(SHORTEST_COPY, run + 1)) : 0;
         if (copied > 0) {
             return copied;
         }
         if (run > 0) {
-            for (int left = run; left > 0; left -= LONGEST) {
-                blocks.match(BYTES * Math.min(left, LONGEST), ring[at] == 0 ? 1 : BYTES);
-            }
+            repeat(BYTES * run, ring[at] == 0 ? 1 : BYTES);
             return run;
         }
-        blocks.literal((byte) (ring[at] >> 16));
-        blocks.literal((byte) (ring[at] >> 8));
-        blocks.literal((byte) ring[at]);
+        blocks.literals(ring[at]);
         return 1;
+    }
+
+    /** Repeats the latest bytes. A rest that is too short for a match only occurs among zeros. */
+    private void repeat(int bytes, int distance) {
+        blocks.longestMatches(bytes / DeflateBlocks.LONGEST_MATCH, distance);
+        int rest = bytes % DeflateBlocks.LONGEST_MATCH;
+        if (rest >= BYTES) {
+            blocks.match(rest, distance);
+        } else {
+            for (int i = 0; i < rest; i++) {
+                blocks.literal((byte) 0);
+            }
+        }
     }
 
     /** Writes a copy of at least so many earlier pixels; returns their number, or 0 if there is none. */
     private int copy(int at, int atLeast) {
         int place = remember(at);
+        if (place < 0 || line * width - place > reach) {
+            return 0;
+        }
         int before = place / width;
         int x = place - before * width;
         long distance = (long) BYTES * (line * width + at - start - place) + (line - before);
-        if (place < 0 || distance > DeflateBlocks.WINDOW) {
+        if (distance > DeflateBlocks.WINDOW) {
             return 0;
         }
         int most = Math.min(LONGEST, Math.min(end - at, width - x));
-        int length = same(differences.start(before) + x, at, most);
+        int length = Differences.same(ring, differences.start(before) + x, ring, at, most);
         if (length < atLeast) {
             return 0;
         }
@@ -98,12 +121,6 @@ final class PixelRuns {
             remember(i);
         }
         return length;
-    }
-
-    /** The number of equal pixels from both places of the ring on, up to a limit. */
-    private int same(int before, int at, int most) {
-        int differs = Arrays.mismatch(ring, before, before + most, ring, at, at + most);
-        return differs < 0 ? most : differs;
     }
 
     /** Enters a pixel into the table; returns the number of the latest earlier one with the same hash, or -1. */

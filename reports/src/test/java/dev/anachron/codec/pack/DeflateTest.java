@@ -117,6 +117,15 @@ class DeflateTest {
         }
     }
 
+    /** Java2D does not promise what it leaves there. */
+    @Test
+    void theFourthByteOfAPixelChangesNothing() {
+        int[] pixels = new int[100 * 3];
+        byte[] packed = Deflate.picture(pixels, 100);
+        pixels[150] = 0xFF000000;
+        assertThat(Deflate.picture(pixels, 100)).isEqualTo(packed);
+    }
+
     /** PNG's filter "up", byte by byte. */
     private static byte[] filtered(int[] pixels, int width) {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
