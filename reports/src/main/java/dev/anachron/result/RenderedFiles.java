@@ -8,7 +8,6 @@ import dev.anachron.page.VariantView.Picture;
 import dev.anachron.page.VariantView.Timeline;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.render.ContactSheet;
-import dev.anachron.picture.render.Png;
 import dev.anachron.picture.render.Svg;
 
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ public final class RenderedFiles {
     /** The content of each file, which is drawn while it is written. */
     private final SortedMap<String, Content> files = new TreeMap<>();
 
-    private final List<List<Figure>> sheet = new ArrayList<>();
+    private final ContactSheet sheet = new ContactSheet();
 
     private RenderedFiles(Rendering rendering) {
         this.rendering = rendering;
@@ -87,17 +86,17 @@ public final class RenderedFiles {
         List<Picture> chosen = pictures.stream()
                 .filter(picture -> rendering.has(picture.name()))
                 .toList();
-        chosen.forEach(picture -> add(folder, picture));
-        if (!chosen.isEmpty()) {
-            sheet.add(chosen.stream().map(Picture::figure).toList());
+        List<ContactSheet.Slide> slides = sheet.add(chosen.stream().map(Picture::figure).toList());
+        for (int i = 0; i < chosen.size(); i++) {
+            add(folder, chosen.get(i), slides.get(i));
         }
     }
 
-    private void add(String folder, Picture picture) {
+    private void add(String folder, Picture picture, ContactSheet.Slide slide) {
         Figure figure = picture.figure();
         files.put(
                 path(folder, picture.name(), "png"),
-                Content.later(() -> Content.of(Png.render(figure))));
+                Content.later(() -> Content.of(slide.png())));
         if (rendering.svg()) {
             files.put(
                     path(folder, picture.name(), "svg"),
@@ -121,10 +120,10 @@ public final class RenderedFiles {
 
     /** Adds a sheet with all pictures. */
     private void addSheet() {
-        if (sheet.stream().mapToInt(List::size).sum() > 1) {
+        if (sheet.size() > 1) {
             files.put(
                     path("", SHEET, "png"),
-                    Content.later(() -> Content.of(ContactSheet.render(sheet))));
+                    Content.later(() -> Content.of(sheet.png())));
         }
     }
 

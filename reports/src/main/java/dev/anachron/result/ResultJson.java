@@ -1,5 +1,7 @@
 package dev.anachron.result;
 
+import dev.anachron.picture.chart.latency.Latencies;
+import dev.anachron.picture.chart.Quantiles;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Verdict;
 import dev.anachron.codec.json.JsonArray;
@@ -136,6 +138,41 @@ public final class ResultJson {
         if (judged.odds().known()) {
             node.set("odds", odds(judged.odds()));
         }
+        node.set("requests", requests(judged));
+        return node;
+    }
+
+    /** The latencies as the charts show them, in which operations without an answer count. */
+    private static JsonObject requests(Judged judged) {
+        JsonObject node = new JsonObject();
+        for (Latencies latencies : Latencies.of(judged)) {
+            JsonObject one = node.putObject(latencies.kind().key());
+            one.put("answered", latencies.answered().size());
+            one.put("timedOut", latencies.timedOut().size());
+            one.put("abandoned", latencies.abandoned().size());
+            one.put("failed", latencies.failed().size());
+            one.put("neverSent", latencies.neverSent());
+            one.set("sent", percentiles(latencies.sent()));
+            one.set("due", percentiles(latencies.due()));
+        }
+        return node;
+    }
+
+    private static JsonValue percentiles(Quantiles quantiles) {
+        if (quantiles.count() == 0) {
+            return JsonValue.NULL;
+        }
+        JsonObject node = new JsonObject();
+        node.set("p50", percentile(quantiles.median()));
+        node.set("p99", percentile(quantiles.p99()));
+        node.set("max", percentile(quantiles.max()));
+        return node;
+    }
+
+    private static JsonObject percentile(Quantiles.Sample sample) {
+        JsonObject node = new JsonObject();
+        node.put("millis", Digits.millis(sample.nanos()));
+        node.put("over", sample.over());
         return node;
     }
 

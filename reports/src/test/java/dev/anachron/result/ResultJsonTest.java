@@ -13,7 +13,8 @@ class ResultJsonTest {
     @Test
     void theKeysStandInTheOrderOfTheContract() {
         String text = new String(ResultJson.bytes(Example.report("base")), StandardCharsets.UTF_8);
-        assertThat(text.replaceAll("\"traceHash\" : \"[0-9a-f]{64}\"", "\"traceHash\" : \"…\""))
+        assertThat(text.replaceAll("\"traceHash\" : \"[0-9a-f]{64}\"", "\"traceHash\" : \"…\"")
+                        .replaceAll("(?s)(\"requests\" : \\{).*?\n {6}}", "$1…}"))
                 .isEqualTo("""
                         {
                           "format" : 1,
@@ -96,7 +97,8 @@ class ResultJsonTest {
                                   "vacuous" : false
                                 }
                               ],
-                              "vacuousBecause" : [ ]
+                              "vacuousBecause" : [ ],
+                              "requests" : {…}
                             }
                           ]
                         }

@@ -4,7 +4,7 @@ import dev.anachron.picture.chart.availability.AvailabilityChart;
 import dev.anachron.picture.chart.clock.ClockErrorChart;
 import dev.anachron.picture.chart.clock.LeasesChart;
 import dev.anachron.picture.chart.cluster.ClusterChart;
-import dev.anachron.picture.chart.distribution.LatencyDistributionChart;
+import dev.anachron.picture.chart.latency.LatencyDistributionChart;
 import dev.anachron.picture.chart.elections.ElectionsChart;
 import dev.anachron.picture.chart.latency.LatencyChart;
 import dev.anachron.picture.chart.leaders.LeadersChart;

@@ -1,5 +1,7 @@
 package dev.anachron.picture.chart;
 
+import dev.anachron.picture.chart.staleness.StalenessComparison;
+import dev.anachron.picture.chart.latency.LatencyComparison;
 import dev.anachron.picture.chart.elections.ElectionTimesComparison;
 import dev.anachron.picture.chart.operations.SameMomentComparison;
 import dev.anachron.picture.chart.tradeoff.LatencyStalenessComparison;
@@ -14,6 +16,8 @@ public final class Comparisons {
             ElectionTimesComparison.near(),
             new LatencyStalenessComparison(),
             new VisibilityComparison(),
+            new LatencyComparison(),
+            new StalenessComparison(),
             new SameMomentComparison());
 
     private Comparisons() {}

@@ -1,5 +1,6 @@
 package dev.anachron.picture.chart;
 
+import dev.anachron.player.StatesAtMoment;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.SimTime;
@@ -51,6 +52,20 @@ public record Decisive(long atNanos, String words) {
                         .map(first -> new Decisive(first.atNanos(), brief(judged, finding, first))))
                 .map(first -> List.of(first, broke))
                 .orElse(List.of(broke));
+    }
+
+    /** The states of the nodes at the moments of {@link #of}, recorded once for all pictures. */
+    public static List<StatesAtMoment> states(Judged judged) {
+        return new Once<>(Decisive.class, () -> recorded(judged)).in(judged);
+    }
+
+    /** The end of the run is recorded, too, so that an object that appears later has an empty cell. */
+    private static List<StatesAtMoment> recorded(Judged judged) {
+        List<Long> times = Stream.concat(
+                        of(judged).stream().map(Decisive::atNanos),
+                        Stream.of(judged.run().simulatedNanos()))
+                .toList();
+        return StatesAtMoment.of(judged.run(), times).subList(0, times.size() - 1);
     }
 
     /** {@code linearizable is violated}; empty when every promise was kept. */

@@ -18,7 +18,7 @@ public final class OverTime {
     }
 
     /** From the start of the run to its end. */
-    public static Axis axis(Run run) {
+    public static Axis.Numbers axis(Run run) {
         long end = Math.max(run.simulatedNanos(), SimTime.MILLI);
         return new Axis.Numbers(Axis.Numbers.TIME, "s", Scale.LINEAR, 0, seconds(end));
     }

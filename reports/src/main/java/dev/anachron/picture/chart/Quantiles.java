@@ -1,79 +1,114 @@
 package dev.anachron.picture.chart;
 
 import dev.anachron.base.Digits;
-import dev.anachron.picture.model.Figure;
+import dev.anachron.base.SimTime;
+import dev.anachron.picture.model.Scale;
 import dev.anachron.picture.model.Series.Vertex;
-
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Percentiles by the nearest rank: the p-th is the least sample that p percent do not exceed.
- *
- * @param sorted the samples in milliseconds, ascending, at least one
+ * Percentiles of durations by the nearest rank: the p-th is the least sample that p percent do not
+ * exceed. Waits without an answer rank behind all answers.
  */
-public record Quantiles(List<Double> sorted) {
-    /** The usual percentiles. */
-    public static final List<Double> NAMED = List.of(50.0, 95.0, 99.0, 99.9);
+public final class Quantiles {
+    /** A step of the curve that is narrower than this, in nines, would not be visible. */
+    private static final double NARROWEST_STEP = 0.01;
 
-    /** The greatest number of points that are drawn. More would make no visible difference. */
-    private static final int MOST_STEPS = 1000;
+    /** The same for its height, as a factor. */
+    private static final double LOWEST_STEP = 1.05;
 
-    /** The value that {@code percentile} percent of the samples do not exceed. */
-    public double at(double percentile) {
+    /**
+     * A duration.
+     *
+     * @param over whether no answer came in this time, so that it is only a lower bound
+     * @param count how often it occurred
+     */
+    public record Sample(long nanos, boolean over, long count) {
+        public static Sample of(long nanos) {
+            return new Sample(nanos, false, 1);
+        }
+
+        public double millis() {
+            return SimTime.toMillis(nanos);
+        }
+
+        /** {@code 8.2 ms}, or {@code over 300 ms}. */
+        public String text() {
+            return (over ? "over " : "") + Durations.text(nanos);
+        }
+    }
+
+    private final List<Sample> sorted;
+    private final long count;
+
+    public Quantiles(List<Sample> samples) {
+        sorted = new ArrayList<>(samples);
+        sorted.sort((one, other) -> one.over == other.over
+                ? Long.compare(one.nanos, other.nanos)
+                : Boolean.compare(one.over, other.over));
+        count = samples.stream().mapToLong(Sample::count).sum();
+    }
+
+    public long count() {
+        return count;
+    }
+
+    /** The sample that this percentage of all does not exceed. There must be at least one. */
+    public Sample at(double percentile) {
         // The correction keeps a product like 56.999999999999996 from becoming the next rank.
-        int rank = (int) Math.ceil(percentile / 100 * sorted.size() - 1e-9);
-        return sorted.get(Math.max(0, Math.min(sorted.size(), rank) - 1));
-    }
-
-    /** The last percentile that still has a sample beyond it. */
-    double last() {
-        return 100.0 * (sorted.size() - 1) / sorted.size();
-    }
-
-    /** The usual percentiles for which there are enough samples. */
-    public List<Double> known() {
-        return NAMED.stream().filter(percentile -> percentile <= last() + 1e-9).toList();
-    }
-
-    /** The start of each step of the distribution, up to the given percentile. */
-    public List<Vertex> steps(double lastPercentile) {
-        List<Vertex> steps = new ArrayList<>();
-        if (sorted.size() <= MOST_STEPS) {
-            for (int i = 0; i < sorted.size(); i++) {
-                steps.add(new Vertex(100.0 * i / sorted.size(), sorted.get(i)));
-            }
-        } else {
-            double nines = -StrictMath.log10(1 - lastPercentile / 100);
-            for (int i = 0; i < MOST_STEPS; i++) {
-                double exceed = StrictMath.pow(10, -nines * i / (MOST_STEPS - 1));
-                double percentile = 100 * (1 - exceed);
-                steps.add(new Vertex(percentile, at(percentile)));
+        long rank = (long) Math.ceil(percentile / 100 * count - 1e-9);
+        long passed = 0;
+        for (Sample sample : sorted) {
+            passed += sample.count;
+            if (passed >= rank) {
+                return sample;
             }
         }
-        steps.removeIf(step -> step.x() > lastPercentile);
+        throw new IllegalArgumentException("no sample at " + Digits.plain(percentile, 3));
+    }
+
+    public Sample median() {
+        return at(50);
+    }
+
+    public Sample p99() {
+        return at(99);
+    }
+
+    public Sample max() {
+        return at(100);
+    }
+
+    /** The percentage of waits without an answer. */
+    public double percentOver() {
+        long over = sorted.stream().filter(Sample::over).mapToLong(Sample::count).sum();
+        return over == 0 ? 0 : 100.0 * over / count;
+    }
+
+    /** The steps of the milliseconds over the percentiles, up to the given one. They never fall. */
+    public List<Vertex> steps(double lastPercentile) {
+        List<Vertex> steps = new ArrayList<>();
+        long passed = 0;
+        double height = 0;
+        for (Sample sample : sorted) {
+            double percentile = 100.0 * passed / count;
+            if (percentile >= lastPercentile) {
+                break;
+            }
+            height = Math.max(height, sample.millis());
+            if (steps.isEmpty() || isVisible(steps.get(steps.size() - 1), percentile, height)) {
+                steps.add(new Vertex(percentile, height));
+            }
+            passed += sample.count;
+        }
+        steps.add(new Vertex(lastPercentile, height));
         return steps;
     }
 
-    /** A line at each of the usual percentiles. */
-    public static List<Figure.Guide> guides() {
-        return NAMED.stream()
-                .map(percentile -> new Figure.Guide(percentile, name(percentile)))
-                .toList();
-    }
-
-    /** The name of a percentile: {@code p99.9}. */
-    public static String name(double percentile) {
-        return "p" + Digits.plain(percentile, 1);
-    }
-
-    /** {@code p50 1.9, p95 4.05, p99 6.1 ms}. */
-    public String text() {
-        List<String> parts = new ArrayList<>();
-        for (double percentile : known()) {
-            parts.add(name(percentile) + " " + Digits.brief(at(percentile)));
-        }
-        parts.add("max " + Digits.brief(at(100)));
-        return String.join(", ", parts) + " ms";
+    private static boolean isVisible(Vertex last, double percentile, double height) {
+        return height > last.y() * LOWEST_STEP
+                || Scale.NINES.position(percentile) - Scale.NINES.position(last.x())
+                        > NARROWEST_STEP;
     }
 }

@@ -28,8 +28,8 @@ public record Figure(
     /**
      * The texts around a picture.
      *
-     * @param title its subject
-     * @param subtitle the result, in numbers
+     * @param title its finding, or else its subject
+     * @param subtitle the numbers behind it
      * @param alt the text for screen readers
      * @param notice the text in the middle of a picture without marks; otherwise empty
      */

@@ -57,6 +57,9 @@ final class FigureText {
             boolean full = ways.pen() == Series.Pen.FULL;
             head("ways", series, full ? "" : ways.pen().name().toLowerCase(Locale.ROOT));
             ways.ways().forEach(this::link);
+        } else if (series instanceof Series.Labels labels) {
+            head("labels", series, "");
+            labels.labels().forEach(one -> line("  " + number(one.y()) + " \"" + one.words() + "\""));
         } else if (series instanceof Series.Rug rug) {
             head("rug", series, rug.edge().name().toLowerCase(Locale.ROOT));
             rug.at().forEach(at -> line("  " + number(at)));

@@ -2,8 +2,8 @@ package dev.anachron.picture.model;
 
 /**
  * Assigns colours to roles, with the same meanings as on the rest of the page ({@code report.css}): vermilion for
- * broken promises, yellow for faults, and blue only for the playhead. Everything else is black or grey. Numbered things
- * also have green, purple, pink and olive, whose different lightness helps people with colour blindness.
+ * broken promises, and yellow for faults. Reads are blue and writes green.
+ * Everything else is black or grey. Numbered things also have green, purple, pink and olive, whose different lightness helps people with colour blindness.
  */
 public final class Palette {
     private Palette() {}
@@ -14,8 +14,10 @@ public final class Palette {
             case VIOLATION -> 0xC24E00;
             case FAULT -> 0xFFD21F;
             case UPDATE, LEADER, MARK, FIRST -> 0x16191D;
-            case WRITE -> 0x59616B;
-            case READ, FRESH, OUTVOTED -> 0x9AA3AD;
+            case READ, FRESH -> 0x1F78C1;
+            case WRITE -> 0x1B8A4B;
+            case PLAIN -> 0x59616B;
+            case FAINT, OUTVOTED -> 0x9AA3AD;
             case FAILED, SEVENTH -> 0xC3CAD2;
             case DOWN, SIXTH -> 0x868E97;
             case INDETERMINATE, THIRD -> 0x7B52AB;
@@ -36,8 +38,10 @@ public final class Palette {
         String name = switch (role) {
             case VIOLATION -> "wrong";
             case UPDATE, LEADER, MARK, FIRST -> "ink";
-            case WRITE -> "write";
-            case READ, FRESH, OUTVOTED -> "read";
+            case READ, FRESH -> "chart-read";
+            case WRITE -> "chart-write";
+            case PLAIN -> "write";
+            case FAINT, OUTVOTED -> "read";
             default -> "";
         };
         return name.isEmpty() ? hex(role) : "var(--" + name + ", " + hex(role) + ")";

@@ -26,6 +26,10 @@ public enum Role {
     LEADER,
     /** A process that does not run. */
     DOWN,
+    /** A detail in dark grey. */
+    PLAIN,
+    /** A detail in light grey. */
+    FAINT,
     /** The first of several things that differ only in their number. */
     FIRST,
     SECOND,
@@ -65,6 +69,8 @@ public enum Role {
             case INDETERMINATE -> "indeterminate";
             case LEADER -> "leader";
             case DOWN -> "down";
+            case PLAIN -> "plain";
+            case FAINT -> "faint";
             case FIRST -> "first";
             case SECOND -> "second";
             case THIRD -> "third";

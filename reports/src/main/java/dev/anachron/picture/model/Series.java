@@ -221,6 +221,28 @@ public sealed interface Series {
         }
     }
 
+    /** A text to the right of the plot, at this height. */
+    record Label(double y, String words) {
+        public Label {
+            FiniteNumbers.require(y, "a label");
+        }
+    }
+
+    /** Texts to the right of the plot, where they cover no marks. */
+    record Labels(String name, Role role, List<Label> labels) implements Series {
+        public Labels {
+            labels = List.copyOf(labels);
+        }
+
+        @Override
+        public Series timesY(double factor) {
+            return new Labels(
+                    name,
+                    role,
+                    labels.stream().map(one -> new Label(one.y * factor, one.words)).toList());
+        }
+    }
+
     /** An edge of the picture. */
     enum Edge {
         TOP,

@@ -35,10 +35,10 @@ final class BandLabels {
 
     private BandLabels() {}
 
-    static BandLabels of(Figure figure, double left, double right) {
+    static BandLabels of(Figure figure, double left, double width) {
         BandLabels labels = new BandLabels();
         record Wanted(double x, String words) {}
-        double width = right - left;
+        double right = Drawing.WIDTH - Layout.MARGIN;
         List<Wanted> wanted = new ArrayList<>();
         for (Figure.Band band : figure.bands()) {
             wanted.add(new Wanted(left + figure.x().fraction(band.from()) * width, band.label()));
@@ -49,7 +49,7 @@ final class BandLabels {
         }
         wanted.sort(Comparator.comparingDouble(Wanted::x).reversed());
         for (Wanted one : wanted) {
-            labels.add(one.x, TextWidth.cut(one.words, LOOK.size(), width * 0.6), right);
+            labels.add(one.x, TextWidth.cut(one.words, LOOK.size(), right - left), right);
         }
         return labels;
     }
@@ -102,7 +102,9 @@ final class BandLabels {
     List<Box> rules(Box plot) {
         List<Box> rules = new ArrayList<>();
         for (Label label : labels) {
-            double rise = label.words.isEmpty() ? 0 : (label.row + 1) * ROW - 2;
+            // A label at the right edge begins before its line, which must not cross it.
+            int rows = label.x < label.lineX ? label.row : label.row + 1;
+            double rise = label.words.isEmpty() ? 0 : Math.max(0, rows * ROW - 2);
             rules.add(new Box(label.lineX, plot.y() - rise, 0, plot.height() + rise));
         }
         for (double end : ends) {

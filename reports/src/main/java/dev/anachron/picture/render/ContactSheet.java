@@ -1,42 +1,149 @@
 package dev.anachron.picture.render;
 
 import dev.anachron.picture.model.Figure;
-
-import java.awt.Graphics2D;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Many figures as one picture, in a grid that is as wide as a slide. */
+/**
+ * Figures as PNG files, and all of them as one picture in a grid that is as wide as a slide. Each
+ * figure is painted once, by the first thread that needs it, and the grid gets a reduced copy.
+ */
 public final class ContactSheet {
     private static final int COLUMNS = 4;
     private static final int WIDTH = Png.WIDTH / COLUMNS;
     private static final int HEIGHT = Png.HEIGHT / COLUMNS;
 
-    private ContactSheet() {}
+    private final List<Slide> slides = new ArrayList<>();
+    private int columns;
+    private int rows;
 
-    /** From left to right and from top to bottom; each group begins a row. */
-    public static byte[] render(List<List<Figure>> groups) {
-        int columns = groups.stream().mapToInt(List::size).max().orElse(1);
-        int rows = groups.stream().mapToInt(group -> rows(group)).sum();
-        return Png.paint(Math.min(COLUMNS, columns) * WIDTH, rows * HEIGHT, graphics -> {
-            int top = 0;
-            for (List<Figure> group : groups) {
-                draw(group, graphics, top);
-                top += rows(group) * HEIGHT;
-            }
-        });
-    }
+    /** The pixels of the grid, from the first painted figure until the grid is a file. */
+    private int @Nullable [] grid;
 
-    private static int rows(List<Figure> group) {
-        return (group.size() + COLUMNS - 1) / COLUMNS;
-    }
+    private byte @Nullable [] file;
 
-    private static void draw(List<Figure> group, Graphics2D graphics, int top) {
-        for (int i = 0; i < group.size(); i++) {
-            int x = i % COLUMNS * WIDTH;
-            int y = top + i / COLUMNS * HEIGHT;
-            Graphics2D cell = (Graphics2D) graphics.create(x, y, WIDTH, HEIGHT);
-            Png.draw(group.get(i), cell, WIDTH, HEIGHT);
-            cell.dispose();
+    /** A figure with its place in the grid. */
+    public final class Slide {
+        private final Figure figure;
+        private final int row;
+        private final int column;
+        private byte @Nullable [] png;
+
+        private Slide(Figure figure, int row, int column) {
+            this.figure = figure;
+            this.row = row;
+            this.column = column;
         }
+
+        /** The same as {@link Png#render(Figure)}. */
+        public synchronized byte[] png() {
+            if (png == null) {
+                int[] pixels = Pixels.of(Png.image(figure, Png.WIDTH, Png.HEIGHT));
+                reduce(pixels, grid(), (row * HEIGHT * columns + column) * WIDTH);
+                png = PngFile.bytes(pixels, Png.WIDTH);
+            }
+            return png;
+        }
+    }
+
+    /** Adds figures that begin a new row. All must be added before one is painted. */
+    public List<Slide> add(List<Figure> group) {
+        List<Slide> added = new ArrayList<>();
+        for (Figure figure : group) {
+            added.add(new Slide(figure, rows + added.size() / COLUMNS, added.size() % COLUMNS));
+        }
+        rows += (group.size() + COLUMNS - 1) / COLUMNS;
+        columns = Math.max(columns, Math.min(COLUMNS, group.size()));
+        slides.addAll(added);
+        return added;
+    }
+
+    /** The number of figures. */
+    public int size() {
+        return slides.size();
+    }
+
+    /** The grid as PNG. */
+    public byte[] png() {
+        // Backwards, since other threads ask for the figures from the front.
+        for (int i = slides.size() - 1; i >= 0; i--) {
+            slides.get(i).png();
+        }
+        synchronized (this) {
+            if (file == null) {
+                file = PngFile.bytes(grid(), columns * WIDTH);
+                grid = null;
+            }
+            return file;
+        }
+    }
+
+    private synchronized int[] grid() {
+        if (grid == null) {
+            int width = columns * WIDTH;
+            grid = new int[width * rows * HEIGHT];
+            Arrays.fill(grid, 0, width, Pixels.WHITE);
+            for (int at = width; at < grid.length; at += width) {
+                System.arraycopy(grid, 0, grid, at, width);
+            }
+        }
+        return grid;
+    }
+
+    /** Writes the means of squares of pixels. Most squares equal the one above, and are copied. */
+    private void reduce(int[] pixels, int[] into, int corner) {
+        int width = columns * WIDTH;
+        boolean[] changed = new boolean[WIDTH];
+        for (int y = 0; y < HEIGHT; y++) {
+            int line = corner + y * width;
+            int from = y * COLUMNS * Png.WIDTH;
+            if (y == 0) {
+                Arrays.fill(changed, true);
+            } else {
+                System.arraycopy(into, line - width, into, line, WIDTH);
+                for (int i = 0; i < COLUMNS; i++) {
+                    markChanges(pixels, from + i * Png.WIDTH, changed);
+                }
+            }
+            for (int x = 0; x < WIDTH; x++) {
+                if (changed[x]) {
+                    changed[x] = false;
+                    into[line + x] = mean(pixels, from + x * COLUMNS);
+                }
+            }
+        }
+    }
+
+    /** Marks the squares in which this line differs from the same line of the squares above. */
+    private static void markChanges(int[] pixels, int line, boolean[] changed) {
+        int above = line - COLUMNS * Png.WIDTH;
+        int x = 0;
+        while (x < Png.WIDTH) {
+            if (!changed[x / COLUMNS]) {
+                int same = Arrays.mismatch(
+                        pixels, line + x, line + Png.WIDTH, pixels, above + x, above + Png.WIDTH);
+                if (same < 0) {
+                    return;
+                }
+                x += same;
+                changed[x / COLUMNS] = true;
+            }
+            x = (x / COLUMNS + 1) * COLUMNS;
+        }
+    }
+
+    private static int mean(int[] pixels, int corner) {
+        int redAndBlue = 0;
+        int green = 0;
+        for (int line = corner; line < corner + COLUMNS * Png.WIDTH; line += Png.WIDTH) {
+            for (int at = line; at < line + COLUMNS; at++) {
+                redAndBlue += pixels[at] & 0xFF00FF;
+                green += pixels[at] & 0xFF00;
+            }
+        }
+        int count = COLUMNS * COLUMNS;
+        return ((redAndBlue / count) & 0xFF00FF) | ((green / count) & 0xFF00);
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.picture.render;
 
+import org.jspecify.annotations.Nullable;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series.Shape;
 
@@ -12,7 +13,7 @@ import java.util.List;
  * @param plot the area for data
  * @param texts all texts except those of ticks
  * @param inks the marks, in the order of painting
- * @param keys the legend's marks, outside the plot
+ * @param keys the marks outside the plot, such as those of the legend
  * @param bands shaded stretches over the whole height of the plot
  * @param rules thin dashed vertical lines: the ends of bands, the guides
  */
@@ -55,8 +56,17 @@ record Drawing(
         END
     }
 
-    /** The appearance of a text: its size and weight, and whether it is pale. */
-    record Look(double size, boolean bold, boolean muted) {}
+    /**
+     * The appearance of a text.
+     *
+     * @param muted whether it is pale
+     * @param role its colour; null for that of other texts
+     */
+    record Look(double size, boolean bold, boolean muted, @Nullable Role role) {
+        Look(double size, boolean bold, boolean muted) {
+            this(size, bold, muted, null);
+        }
+    }
 
     /** A text whose base line is at {@code at}. */
     record Text(String words, At at, Anchor anchor, Look look) {}
@@ -71,7 +81,12 @@ record Drawing(
      *
      * @param size roughly its width
      */
-    record Dots(Role role, Shape shape, double size, List<At> places) implements Ink {}
+    record Dots(Role role, Shape shape, double size, List<At> places) implements Ink {
+        /** Many marks are paler, so that lines of their colour stand out. */
+        double opacity() {
+            return shape.open() ? 1 : places.size() > 100 ? 0.55 : 0.75;
+        }
+    }
 
     /** A line through places. */
     record Stroke(Role role, boolean dashed, List<At> places) implements Ink {

@@ -23,8 +23,12 @@ final class Layout {
     static final double MARGIN = 24;
     private static final double LEGEND_ROW = 22;
     private static final double UNDER_PLOT = 54;
-    private static final Look TITLE = new Look(23, true, false);
-    private static final Look SUBTITLE = new Look(15.5, false, false);
+    private static final double NARROWEST_PLOT = 240;
+    private static final double TICK_ROOM = 60;
+    private static final double LARGEST_TITLE = 23;
+    private static final double SMALLEST_TITLE = 19;
+    private static final int MOST_LINES = 3;
+    private static final Look SUBTITLE = new Look(15, false, false);
     private static final Look BODY = new Look(14, false, false);
     private static final Look AXIS = new Look(14, false, true);
 
@@ -50,20 +54,23 @@ final class Layout {
     private Drawing drawing() {
         double y = heading();
         y = legend(y);
-        BandLabels labels = BandLabels.of(figure, left(), Drawing.WIDTH - MARGIN);
+        double left = left();
+        SideLabels beside = new SideLabels(figure, Drawing.WIDTH - MARGIN - left - NARROWEST_PLOT);
+        double width = Math.rint(Drawing.WIDTH - MARGIN - beside.width() - left);
+        BandLabels labels = BandLabels.of(figure, left, width);
         double top = Math.rint(y + labels.height());
-        double width = Math.rint(Drawing.WIDTH - MARGIN - left());
-        Box plot = new Box(left(), top, width, Math.rint(height - UNDER_PLOT - top));
+        Box plot = new Box(left, top, width, Math.rint(height - UNDER_PLOT - top));
         labels.place(top, texts);
         Place place = new Place(figure, plot);
         MarkLayout inks = MarkLayout.of(figure, place);
         texts.addAll(inks.texts());
+        beside.place(place, texts, keys);
         xLabel(plot);
         notice(plot);
         return new Drawing(
                 height,
                 plot,
-                ticks(figure.x(), 10, f -> plot.x() + f * plot.width()),
+                ticks(figure.x(), (int) Math.min(10, width / TICK_ROOM), f -> plot.x() + f * plot.width()),
                 ticks(figure.y(), 7, f -> plot.bottom() - f * plot.height()),
                 List.copyOf(texts),
                 List.copyOf(inks.inks()),
@@ -72,16 +79,24 @@ final class Layout {
                 labels.rules(plot));
     }
 
-    /** Title and subtitle; returns where they end. */
+    /** Title and subtitle; returns where they end. A long title is smaller, and then has more lines. */
     private double heading() {
         double room = Drawing.WIDTH - 2 * MARGIN;
-        add(TextWidth.cut(figure.title(), TITLE.size(), room), MARGIN, 36, Anchor.START, TITLE);
-        if (figure.subtitle().isEmpty()) {
-            return 46;
+        double fitting = Math.floor(room / TextWidth.bold(figure.title(), 1));
+        double size = Math.max(SMALLEST_TITLE, Math.min(LARGEST_TITLE, fitting));
+        double y = lines(figure.title(), new Look(size, true, false), 36);
+        return 10 + (figure.subtitle().isEmpty() ? y : lines(figure.subtitle(), SUBTITLE, y + 26));
+    }
+
+    /** Writes a text from this base line on; returns its last one. */
+    private double lines(String words, Look look, double first) {
+        double step = look.size() + 5;
+        double y = first - step;
+        for (String line : TextWidth.lines(words, look, Drawing.WIDTH - 2 * MARGIN, MOST_LINES)) {
+            y += step;
+            add(line, MARGIN, y, Anchor.START, look);
         }
-        String subtitle = TextWidth.cut(figure.subtitle(), SUBTITLE.size(), room);
-        add(subtitle, MARGIN, 62, Anchor.START, SUBTITLE);
-        return 72;
+        return Math.max(first, y);
     }
 
     /** The label of the y axis, and the legend to the right of it; returns where they end. */

@@ -3,7 +3,6 @@ package dev.anachron.picture.render;
 import dev.anachron.codec.pack.Deflate;
 
 import java.awt.image.BufferedImage;
-import java.awt.image.DataBufferInt;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -22,12 +21,17 @@ final class PngFile {
 
     /** The content of the file for an image that has one {@code int} per pixel. */
     static byte[] bytes(BufferedImage image) {
+        return bytes(Pixels.of(image), image.getWidth());
+    }
+
+    /** The content of the file for pixels, line after line. */
+    static byte[] bytes(int[] pixels, int width) {
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream(64 * 1024);
             DataOutputStream out = new DataOutputStream(bytes);
             out.writeLong(SIGNATURE);
-            chunk(out, "IHDR", header(image));
-            chunk(out, "IDAT", Deflate.picture(pixels(image), image.getWidth()));
+            chunk(out, "IHDR", header(width, pixels.length / width));
+            chunk(out, "IDAT", Deflate.picture(pixels, width));
             chunk(out, "IEND", new byte[0]);
             return bytes.toByteArray();
         } catch (IOException e) {
@@ -35,15 +39,11 @@ final class PngFile {
         }
     }
 
-    private static int[] pixels(BufferedImage image) {
-        return ((DataBufferInt) image.getRaster().getDataBuffer()).getData();
-    }
-
-    private static byte[] header(BufferedImage image) throws IOException {
+    private static byte[] header(int width, int height) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
-        out.writeInt(image.getWidth());
-        out.writeInt(image.getHeight());
+        out.writeInt(width);
+        out.writeInt(height);
         // 8 bits a sample, true colour, deflate, adaptive filters, not interlaced.
         out.write(new byte[] {8, 2, 0, 0, 0});
         return bytes.toByteArray();

@@ -1,5 +1,6 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.picture.model.Role;
 import dev.anachron.base.Digits;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
@@ -136,7 +137,7 @@ public final class Svg {
                     + "\" stroke-width=\"2\"/>");
         } else if (ink instanceof Drawing.Dots dots) {
             line("<path" + role + " d=\"" + dots(dots) + "\" fill=\"" + colour
-                    + "\" fill-opacity=\".75\"/>");
+                    + "\" fill-opacity=\"" + number(dots.opacity()) + "\"/>");
         }
     }
 
@@ -189,8 +190,10 @@ public final class Svg {
     }
 
     private void text(Text text) {
+        Role role = text.look().role();
         String look = " font-size=\"" + number(text.look().size()) + "\""
                 + (text.look().bold() ? " font-weight=\"bold\"" : "")
+                + (role == null ? "" : " fill=\"" + Palette.css(role) + "\"")
                 + (text.look().muted() ? " fill-opacity=\".7\"" : "");
         String anchor = switch (text.anchor()) {
             case START -> "start";

@@ -1,5 +1,7 @@
 package dev.anachron.picture.render;
 
+import java.util.ArrayList;
+import java.util.List;
 /**
  * Estimates the width of texts. Measuring with a real font would give other layouts in browsers,
  * which may use another font. The estimate follows DejaVu Sans, which is wider than most fonts.
@@ -9,6 +11,8 @@ public final class TextWidth {
     private static final String SLIM = "frtsJ-\"1";
     private static final String WIDE = "mwMW@%→…";
 
+    private static final double BOLD = 1.09;
+
     private TextWidth() {}
 
     public static double of(String words, double size) {
@@ -17,7 +21,7 @@ public final class TextWidth {
 
     /** The width of bold text, which is wider. */
     public static double bold(String words, double size) {
-        return of(words, size) * 1.09;
+        return of(words, size) * BOLD;
     }
 
     /** The text, shortened with an ellipsis to fit. */
@@ -33,6 +37,28 @@ public final class TextWidth {
             kept = end;
         }
         return atWord(words, kept);
+    }
+
+    /** The text broken between words. If it needs more lines than allowed, the last one is cut. */
+    static List<String> lines(String words, Drawing.Look look, double width, int most) {
+        double size = look.size() * (look.bold() ? BOLD : 1);
+        List<String> lines = new ArrayList<>();
+        String rest = words.strip();
+        while (!rest.isEmpty()) {
+            int end = lines.size() + 1 == most ? rest.length() : fitting(rest, size, width);
+            lines.add(cut(rest.substring(0, end), size, width));
+            rest = rest.substring(end).strip();
+        }
+        return lines;
+    }
+
+    /** The length of the longest beginning that fits and ends with a word. */
+    private static int fitting(String words, double size, double width) {
+        int end = words.length();
+        while (end > 0 && of(words.substring(0, end), size) > width) {
+            end = words.lastIndexOf(' ', end - 1);
+        }
+        return end <= 0 ? words.length() : end;
     }
 
     /** The text, shortened with an ellipsis to this number of characters. */

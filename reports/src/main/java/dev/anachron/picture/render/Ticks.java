@@ -95,6 +95,10 @@ final class Ticks {
                 }
             }
         }
+        // An axis that ends at a round number has a tick there, above its highest mark.
+        if (digits.length == 1 && (to == scaled(2, last) || to == scaled(5, last))) {
+            values.add(to);
+        }
         return values;
     }
 

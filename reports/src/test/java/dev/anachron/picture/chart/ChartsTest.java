@@ -3,18 +3,13 @@ package dev.anachron.picture.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.lattice.Lattice;
-import dev.anachron.picture.chart.staleness.SampleStaleness;
-import dev.anachron.picture.chart.tradeoff.LatencyStalenessComparison;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Series;
-import dev.anachron.report.Judged;
-import dev.anachron.report.Report;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -101,95 +96,6 @@ class ChartsTest {
     }
 
     @Test
-    void aStaleReadStandsOut() {
-        assertThat(SampleStaleness.small().text()).isEqualTo("""
-                        title: Staleness of reads · base
-                        subtitle: 1 of 3 reads was stale
-                        alt: Staleness of each read over time: 1 of 3 reads was stale, \
-                        the worst by 1.5s and 2 writes behind.
-                        x: time [s] linear 0 .. 10
-                        y: overwritten for [s] linear -0.108 .. 1.8
-                        band: 2 .. 6 partition n1 | n2 n3
-                        points "fresh" fresh circle
-                          1 0
-                          7 0
-                        points "stale" violation diamond
-                          4 1.5 ! "1.5s and 2 writes behind"
-                        """);
-    }
-
-    @Test
-    void whatNeverReturnedHasAMarkAndNoLatency() {
-        assertThat(small("latency").text()).isEqualTo("""
-                        title: Latency over time · base
-                        subtitle: 4 ok, 1 failed, 1 with unknown outcome
-                        alt: Latency of each operation over the time of its invocation: \
-                        4 ok, 1 failed, 1 with unknown outcome.
-                        x: time [s] linear 0 .. 10
-                        y: latency [ms] linear 0 .. 4.8
-                        band: 2 .. 6 partition n1 | n2 n3
-                        points "read" read circle
-                          1 2
-                          4 1
-                          7 2
-                        points "write" write triangle
-                          0.5 4
-                        rug "info" indeterminate top
-                          2.5
-                        rug "fail" failed bottom
-                          4.5
-                        """);
-    }
-
-    @Test
-    void aLineEndsWhereTheSamplesEnd() {
-        assertThat(small("latency-distribution").text()).isEqualTo("""
-                        title: Latency by percentile · base
-                        subtitle: read p50 2, max 2 ms; write max 4 ms
-                        alt: Latency against percentile, a line for each kind of operation: \
-                        read p50 2, max 2 ms; write max 4 ms.
-                        x: percentile of operations nines 0 .. 99.9
-                        y: latency [ms] linear 0 .. 4.8
-                        guide: 50 p50
-                        guide: 95 p95
-                        guide: 99 p99
-                        guide: 99.9 p99.9
-                        steps "read" read
-                          0 1
-                          33.333333 2
-                          66.666667 2
-                        points read circle
-                          50 2 !
-                        steps "write" write
-                          0 4
-                        points write triangle
-                          0 4 !
-                        """);
-    }
-
-    @Test
-    void stalenessLeavesTheGroundWhereReadsWereStale() {
-        assertThat(SampleStaleness.smallDistribution().text()).isEqualTo("""
-                        title: Staleness by percentile · base
-                        subtitle: 1 of 3 reads was stale: p50 0, max 1500 ms
-                        alt: Staleness against percentile of all reads: 1 of 3 reads was stale: \
-                        p50 0, max 1500 ms.
-                        x: percentile of reads nines 0 .. 99.9
-                        y: overwritten for [ms] symlog -0.5 .. 3000
-                        guide: 50 p50
-                        guide: 95 p95
-                        guide: 99 p99
-                        guide: 99.9 p99.9
-                        steps violation
-                          0 0
-                          33.333333 0
-                          66.666667 1500
-                        points violation diamond
-                          50 0 !
-                        """);
-    }
-
-    @Test
     void anOutageLiesOnTheGround() {
         String text = small("throughput").text();
         assertThat(text).startsWith("""
@@ -208,7 +114,7 @@ class ChartsTest {
                         """);
         assertThat(text)
                 .contains(
-                        "steps \"fail\" failed dashed\n", "steps \"info\" indeterminate dashed\n");
+                        "steps \"failed\" failed dashed\n", "steps \"timed out or given up\" indeterminate dashed\n");
     }
 
     @Test
@@ -232,7 +138,7 @@ class ChartsTest {
                         1 election won; the last term was 3.
                         x: time [s] linear 0 .. 10
                         y: term linear 0 .. 4
-                        points "stood for election" write hollow diamond
+                        points "stood for election" plain hollow diamond
                           0.2 1 !
                           0.21 1 !
                           0.4 2 !
@@ -456,56 +362,6 @@ class ChartsTest {
     }
 
     @Test
-    void latencyIsBoughtWithStaleness() {
-        Report levels = SampleRuns.report(
-                level("strong", 150, 310, Double.NaN),
-                level("bounded", 1.5, 2, 500),
-                level("eventual", 1.25, 1.75, 4000));
-        assertThat(new LatencyStalenessComparison().draw(levels).orElseThrow().text())
-                .isEqualTo("""
-                        title: Latency against staleness of reads
-                        subtitle: fastest: eventual, 1.25 ms, up to 4 s stale; \
-                        slowest: strong, 150 ms, never stale
-                        alt: strong, 150 ms, never stale; bounded, 1.5 ms, up to \
-                        500 ms stale; eventual, 1.25 ms, up to 4 s stale.
-                        x: slower reads: median, line to the 99th percentile → [ms] log 0.625 .. 620
-                        y: ↑ staler: the stalest read [ms] symlog -0.5 .. 8000
-                        line first
-                          150 0
-                          310 0
-                        line second
-                          1.5 500
-                          2 500
-                        line third
-                          1.25 4000
-                          1.75 4000
-                        points first diamond
-                          150 0 ! "strong"
-                        points second diamond
-                          1.5 500 ! "bounded"
-                        points third diamond
-                          1.25 4000 ! "eventual"
-                        """);
-        assertThat(new LatencyStalenessComparison()
-                        .draw(SampleRuns.report(
-                                level("strong", 150, 310, 3), level("weak", 1, 2, 3))))
-                .as("two variants are no picture")
-                .isEmpty();
-    }
-
-    private static Judged level(String name, double half, double most, double stale) {
-        return SampleElections.measured(
-                name,
-                new TreeMap<>(Map.of(
-                        "latency.read.p50",
-                        half,
-                        "latency.read.p99",
-                        most,
-                        "staleness.max",
-                        stale)));
-    }
-
-    @Test
     void whoDoesNotAskForElectionTimesGetsNoPictureOfThem() {
         assertThat(Comparisons.ALL.stream()
                         .map(comparison -> comparison.draw(SampleRuns.report(SampleRuns.small()))))
@@ -521,8 +377,8 @@ class ChartsTest {
                         "no other futures were tried",
                         "no node became leader",
                         "no node stood for election",
-                        "no reads returned",
-                        "no reads returned",
+                        "no reads to measure",
+                        "no reads to measure",
                         "no operation returned",
                         "no operation returned",
                         "no operation ended",

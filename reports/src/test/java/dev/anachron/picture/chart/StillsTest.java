@@ -41,7 +41,7 @@ class StillsTest {
                   361 -156 "n2" "follower"
                   71 -156 "n3"
                   519 -156 "n3"
-                points "message between nodes" read diamond
+                points "message between nodes" faint diamond
                   574.1 -37.44 ! "Beat"
                 """);
     }
@@ -84,7 +84,7 @@ class StillsTest {
                 guide: 4.001 here it broke
                 spans "old value read" violation full
                   lane 0: 4 .. 4.001 "read x → nil"
-                spans "info" indeterminate thin
+                spans "timed out or given up" indeterminate thin
                   lane 0: 3.401 .. 3.5
                 """);
         assertThat(new SameMomentComparison().draw(SampleRuns.report(SampleRuns.small())))

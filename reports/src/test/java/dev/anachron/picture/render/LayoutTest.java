@@ -43,7 +43,10 @@ class LayoutTest {
                 .<Series>mapToObj(i ->
                         new Series.Points("series " + i, Role.READ, Series.Shape.CIRCLE, List.of()))
                 .toList();
-        List<Text> texts = Layout.of(figure(series, bands), 540).texts();
+        assertApart(Layout.of(figure(series, bands), 540).texts());
+    }
+
+    private static void assertApart(List<Text> texts) {
         for (int i = 0; i < texts.size(); i++) {
             Text a = texts.get(i);
             assertThat(left(a)).isNotNegative();
@@ -52,6 +55,31 @@ class LayoutTest {
                 assertThat(touch(a, b)).as(a + " and " + b).isFalse();
             }
         }
+    }
+
+    @Property(seed = "20261226", tries = 100)
+    void longHeadingsAndLabelsBesideThePlotAreWholeAndApart(
+            @ForAll @Size(max = 24) List<@DoubleRange(min = 0, max = 10) Double> heights,
+            @ForAll @IntRange(max = 30) int words) {
+        String text = "word ".repeat(words) + "end";
+        List<Series.Label> labels = heights.stream()
+                .map(y -> new Series.Label(y, "read p99 over 300 ms"))
+                .toList();
+        Drawing drawing = Layout.of(
+                new Figure(
+                        new Figure.Heading(text, text, "", ""),
+                        TEN,
+                        TEN,
+                        List.of(new Series.Labels("", Role.READ, labels)),
+                        List.of(),
+                        List.of()),
+                540);
+        assertApart(drawing.texts());
+        assertThat(drawing.texts()).noneMatch(one -> one.words().contains("…"));
+        assertThat(drawing.texts())
+                .filteredOn(one -> one.look().role() == Role.READ)
+                .hasSameSizeAs(labels)
+                .allMatch(one -> left(one) > drawing.plot().right());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.anachron.picture.render;
 
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.picture.chart.Charts;
@@ -69,6 +70,28 @@ class PngTest {
         assertThat(image.getHeight()).isEqualTo(1080);
         assertThat(image.getRGB(0, 0)).as("the paper").isEqualTo(0xFFFFFFFF);
         assertThat(colours(image)).as("the stale read's colour").contains(0xFFC24E00);
+        assertThat(Arrays.stream(image.getRGB(1700, 0, 1, 1080, null, 0, 1), 400, 900))
+                .as("the grid")
+                .contains(0xFFE2E2E2);
+    }
+
+    @Test
+    void theContactSheetShowsEachSlideAtAQuarterOfItsSize() throws IOException {
+        Figure figure = SampleStaleness.busy();
+        ContactSheet sheet = new ContactSheet();
+        sheet.add(List.of(SampleStaleness.small()));
+        ContactSheet.Slide slide = sheet.add(List.of(SampleStaleness.small(), figure)).get(1);
+        BufferedImage grid = ImageIO.read(new ByteArrayInputStream(sheet.png()));
+        assertThat(slide.png()).isEqualTo(Png.render(figure));
+        assertThat(grid.getRGB(700, 100)).as("an empty cell").isEqualTo(0xFFFFFFFF);
+        int[] large = Pixels.of(Png.image(figure, 1920, 1080));
+        int[] blues = new int[480 * 270];
+        for (int at = 0; at < large.length; at++) {
+            blues[at / 1920 / 4 * 480 + at % 1920 / 4] += large[at] & 0xFF;
+        }
+        int[] small = grid.getRGB(480, 270, 480, 270, null, 0, 480);
+        assertThat(Arrays.stream(small).map(rgb -> rgb & 0xFF).toArray())
+                .isEqualTo(Arrays.stream(blues).map(sum -> sum / 16).toArray());
     }
 
     @Test
@@ -80,7 +103,7 @@ class PngTest {
     private static List<Integer> colours(BufferedImage image) {
         int width = image.getWidth();
         int[] pixels = image.getRGB(0, 0, width, image.getHeight(), null, 0, width);
-        return java.util.Arrays.stream(pixels).distinct().boxed().toList();
+        return Arrays.stream(pixels).distinct().boxed().toList();
     }
 
     private static List<String> chunks(byte[] png) {

@@ -64,7 +64,8 @@ public final class ClusterChart implements Chart {
             painted = new Painted(judged, width(moments), HEIGHT);
         }
         List<Long> times = moments.stream().map(Decisive::atNanos).toList();
-        List<StatesAtMoment> stills = StatesAtMoment.of(judged.run(), times);
+        List<StatesAtMoment> all = Decisive.states(judged);
+        List<StatesAtMoment> stills = all.subList(all.size() - moments.size(), all.size());
         List<List<UnderWay>> messages = UnderWay.at(times, judged.run());
         double width = width(moments);
         List<Figure.Band> bands = new ArrayList<>();

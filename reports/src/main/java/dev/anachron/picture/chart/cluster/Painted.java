@@ -199,10 +199,10 @@ final class Painted {
         cells(series, "does not run", Role.FAULT, down);
         if (!asking.isEmpty()) {
             series.add(new Series.Cells(
-                    "client", Role.WRITE, Ring.CLIENT.x(), Ring.CLIENT.y(), asking));
+                    "client", Role.PLAIN, Ring.CLIENT.x(), Ring.CLIENT.y(), asking));
         }
-        marks(series, "message between nodes", Role.READ, Shape.DIAMOND, between);
-        marks(series, "message with a client", Role.WRITE, Shape.DIAMOND, ofClients);
+        marks(series, "message between nodes", Role.FAINT, Shape.DIAMOND, between);
+        marks(series, "message with a client", Role.PLAIN, Shape.DIAMOND, ofClients);
         return series;
     }
 

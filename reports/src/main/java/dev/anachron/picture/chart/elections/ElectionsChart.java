@@ -75,7 +75,7 @@ public final class ElectionsChart implements Chart {
             List<Series.Point> stood =
                     votes.stood().stream().map(ElectionsChart::point).toList();
             series.add(new Series.Points(
-                    "stood for election", Role.WRITE, Series.Shape.HOLLOW_DIAMOND, stood));
+                    "stood for election", Role.PLAIN, Series.Shape.HOLLOW_DIAMOND, stood));
         }
         if (!votes.won().isEmpty()) {
             boolean named = votes.won().size() <= NAMED;

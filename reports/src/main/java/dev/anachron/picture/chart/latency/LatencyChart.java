@@ -1,18 +1,24 @@
 package dev.anachron.picture.chart.latency;
 
-import dev.anachron.history.History;
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
 import dev.anachron.picture.chart.Chart;
-import dev.anachron.picture.chart.Kinds;
+import dev.anachron.picture.chart.Cloud;
+import dev.anachron.picture.chart.Durations;
 import dev.anachron.picture.chart.OverTime;
+import dev.anachron.picture.chart.PercentileLines;
+import dev.anachron.picture.chart.Unit;
+import dev.anachron.picture.chart.Words;
+import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series;
+import dev.anachron.picture.model.Series.Shape;
 import dev.anachron.report.Judged;
-
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A mark for each operation at its invocation, at the height of its latency. */
 public final class LatencyChart implements Chart {
@@ -28,56 +34,79 @@ public final class LatencyChart implements Chart {
 
     @Override
     public String caption() {
-        return "Each mark is an operation, at the moment its client invoked it and as high as its"
-                + " latency. Crosses along the edges have no latency: at the top the outcome is unknown"
-                + " (info), at the bottom the operation certainly had no effect (fail).";
+        return "Each mark is an operation, at the moment its client sent it and as high as the client"
+                + " waited. A cross got no answer. The lines are the median and the 99th percentile"
+                + " (p99), in which operations without an answer count as the slowest.";
     }
 
     @Override
     public Figure draw(Judged judged) {
-        History history = judged.run().history();
+        Run run = judged.run();
+        List<Latencies> kinds = Latencies.of(judged);
+        Axis.Numbers x = OverTime.axis(run);
+        Axis y = axis(kinds, run);
         List<Series> series = new ArrayList<>();
-        Kinds.returned(history).forEach((kind, operations) -> series.add(points(kind, operations)));
-        rug(series, history, Outcome.INFO);
-        rug(series, history, Outcome.FAIL);
+        List<Series> onTop = new ArrayList<>();
+        for (Latencies one : kinds) {
+            OperationKind kind = one.kind();
+            Marks marks = new Marks(run, x, y, kind.role());
+            marks.add(series, kind.noun(), kind.shape(), one.answered());
+            marks.add(onTop, kind.noun() + " failed", Shape.HOLLOW_DIAMOND, one.failed());
+            marks.add(onTop, kind.noun() + " " + one.fate(), Shape.CROSS, one.unanswered());
+            if (one.measured()) {
+                onTop.addAll(PercentileLines.across(
+                        x, one.sent(), kind.noun(), kind.role(), Unit.MILLIS));
+            }
+        }
+        series.addAll(onTop);
+        LatencyFindings findings = new LatencyFindings(run, kinds);
         return new Figure(
-                heading(judged, history),
-                OverTime.axis(judged.run()),
-                Kinds.latencyAxis(history),
+                Words.heading(
+                        this,
+                        judged,
+                        findings.overTime(),
+                        findings.details(),
+                        kinds.isEmpty() ? "no operation returned" : ""),
+                x,
+                y,
                 series,
-                OverTime.bands(judged.run()),
+                OverTime.bands(run),
                 List.of());
     }
 
-    private Figure.Heading heading(Judged judged, History history) {
-        long ok = history.count(Outcome.OK);
-        String counts = ok + " ok, " + history.count(Outcome.FAIL) + " failed, "
-                + history.count(Outcome.INFO) + " with unknown outcome";
-        return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
-                counts,
-                "Latency of each operation over the time of its invocation: " + counts + ".",
-                ok == 0 ? "no operation returned" : "");
+    /** The axis of both charts of a variant. */
+    static Axis axis(List<Latencies> kinds, Run run) {
+        long[] waits = kinds.stream()
+                .flatMap(one -> Stream.of(one.answered(), one.unanswered(), one.failed()))
+                .flatMap(List::stream)
+                .mapToLong(operation -> Latencies.waitNanos(operation, run))
+                .sorted()
+                .toArray();
+        if (waits.length == 0) {
+            return Durations.axis("latency", 0, 0, 0);
+        }
+        return Durations.axis("latency", waits[0], waits[waits.length / 10], waits[waits.length - 1]);
     }
 
-    private static Series points(String kind, List<Operation> operations) {
-        List<Series.Point> points = operations.stream()
-                .map(operation -> Series.Point.of(
-                        OverTime.seconds(operation.invokedNanos()), Kinds.latencyMillis(operation)))
-                .toList();
-        return new Series.Points(kind, Kinds.role(kind), Kinds.shape(kind), points);
-    }
+    private record Marks(Run run, Axis.Numbers x, Axis y, Role role) {
+        /** A mark that is nearer to an end of the axis than this share would be cut. */
+        private static final double INSET = 0.008;
 
-    private static void rug(List<Series> series, History history, Outcome outcome) {
-        List<Double> at = history.operations().stream()
-                .filter(operation -> operation.outcome() == outcome)
-                .map(operation -> OverTime.seconds(operation.invokedNanos()))
-                .toList();
-        if (!at.isEmpty()) {
-            series.add(
-                    outcome == Outcome.INFO
-                            ? new Series.Rug("info", Role.INDETERMINATE, Series.Edge.TOP, at)
-                            : new Series.Rug("fail", Role.FAILED, Series.Edge.BOTTOM, at));
+        void add(List<Series> series, String name, Shape shape, List<Operation> operations) {
+            boolean large = operations.size() <= Cloud.FEW;
+            List<Series.Point> points = operations.stream()
+                    .map(operation -> new Series.Point(place(operation), large, ""))
+                    .toList();
+            if (!points.isEmpty()) {
+                series.add(new Series.Points(name, role, shape, Cloud.visible(points, x, y)));
+            }
+        }
+
+        private Series.Vertex place(Operation operation) {
+            double seconds = OverTime.seconds(operation.invokedNanos());
+            return new Series.Vertex(
+                    Math.max(INSET * x.to(), Math.min((1 - INSET) * x.to(), seconds)),
+                    SimTime.toMillis(Latencies.waitNanos(operation, run)));
         }
     }
 }

@@ -6,7 +6,7 @@ import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.chart.Chart;
-import dev.anachron.picture.chart.Kinds;
+import dev.anachron.picture.chart.Words;
 import dev.anachron.picture.chart.OverTime;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
@@ -41,8 +41,8 @@ public final class OperationsChart implements Chart {
     @Override
     public String caption() {
         return "A lane for each client, a bar for each operation from question to answer. Thin bars"
-                + " under them have no answer: the client gave up and the outcome is unknown"
-                + " (info), or the operation certainly had no effect (fail).";
+                + " under them did not succeed: no answer came, as after a time-out, so the"
+                + " outcome is unknown; or the operation failed and certainly had no effect.";
     }
 
     /** None, since the page has a more detailed timeline. */
@@ -95,7 +95,7 @@ public final class OperationsChart implements Chart {
 
     static String kind(Operation operation, SortedSet<Integer> stale) {
         if (!operation.ok()) {
-            return operation.outcome().text();
+            return Words.outcome(operation.outcome());
         }
         return stale.contains(operation.id()) ? STALE : operation.command().function();
     }
@@ -108,14 +108,18 @@ public final class OperationsChart implements Chart {
         if (isOld(kind)) {
             return Role.VIOLATION;
         }
-        if (kind.equals(Outcome.INFO.text())) {
-            return Role.INDETERMINATE;
+        if (height(kind) == Height.THIN) {
+            return kind.equals(Words.outcome(Outcome.INFO)) ? Role.INDETERMINATE : Role.FAILED;
         }
-        return kind.equals(Outcome.FAIL.text()) ? Role.FAILED : Kinds.role(kind);
+        return switch (kind) {
+            case "read" -> Role.READ;
+            case "write" -> Role.WRITE;
+            default -> Role.UPDATE;
+        };
     }
 
     static Height height(String kind) {
-        boolean unanswered = kind.equals(Outcome.INFO.text()) || kind.equals(Outcome.FAIL.text());
+        boolean unanswered = kind.equals(Words.outcome(Outcome.INFO)) || kind.equals(Words.outcome(Outcome.FAIL));
         return unanswered ? Height.THIN : Height.FULL;
     }
 

@@ -24,7 +24,7 @@ public final class QueueChart implements Chart {
     /** A queue that is never longer than this is not worth a picture. */
     private static final int SHORT = 20;
 
-    private static final List<Role> ROLES = List.of(Role.FIRST, Role.SECOND, Role.WRITE);
+    private static final List<Role> ROLES = List.of(Role.FIRST, Role.SECOND, Role.PLAIN);
 
     @Override
     public String name() {

@@ -4,19 +4,21 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.picture.chart.Chart;
+import dev.anachron.picture.chart.Cloud;
 import dev.anachron.picture.chart.OverTime;
+import dev.anachron.picture.chart.PercentileLines;
 import dev.anachron.picture.chart.Unit;
+import dev.anachron.picture.chart.Words;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Scale;
 import dev.anachron.picture.model.Series;
+import dev.anachron.picture.model.Series.Shape;
+import dev.anachron.picture.model.Series.Vertex;
 import dev.anachron.report.Judged;
-
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /** A mark for each read, at the height of the time since its value had been overwritten. */
 public final class StalenessChart implements Chart {
@@ -27,14 +29,14 @@ public final class StalenessChart implements Chart {
 
     @Override
     public String title() {
-        return "Staleness of reads";
+        return "Staleness over time";
     }
 
     @Override
     public String caption() {
-        return "Each mark is a read, at the moment it was invoked. Fresh reads lie on the zero line;"
-                + " a stale one lies as high as the time for which its value had already been"
-                + " overwritten.";
+        return "Each mark is a read, at the moment its client sent it. Its staleness is the time since"
+                + " the value that it returned had been overwritten; fresh reads lie at zero. The"
+                + " lines are the median and the 99th percentile (p99) of the stale reads.";
     }
 
     @Override
@@ -44,67 +46,52 @@ public final class StalenessChart implements Chart {
 
     /** Draws measured reads. */
     Figure draw(Judged judged, List<ReadStaleness> reads) {
-        Optional<ReadStaleness> worst = reads.stream()
-                .filter(ReadStaleness::stale)
-                .max(Comparator.comparingLong(ReadStaleness::staleNanos));
-        long mostNanos = worst.map(ReadStaleness::staleNanos).orElse(0L);
+        StaleShare share = StaleShare.of(judged, reads);
+        long mostNanos = share.anyStale() ? share.stale().max().nanos() : 0;
         Unit unit = Unit.suiting(mostNanos);
         // Without stale reads, the axis still has some height.
-        double top = 1.2 * unit.of(Math.max(mostNanos, SimTime.millis(8)));
+        double top = 1.3 * unit.of(mostNanos == 0 ? SimTime.millis(8) : mostNanos);
+        Axis.Numbers x = OverTime.axis(judged.run());
+        Axis y = new Axis.Numbers(StaleShare.AXIS, unit.text(), Scale.LINEAR, -0.06 * top, top);
+        List<Series> series = marks(reads, share, unit, x, y);
+        if (!share.unanswered().isEmpty()) {
+            List<Double> at = share.unanswered().stream()
+                    .map(read -> OverTime.seconds(read.invokedNanos()))
+                    .toList();
+            series.add(new Series.Rug(share.fate(), Role.READ, Series.Edge.TOP, at));
+        }
+        if (share.stale().count() > 1) {
+            series.addAll(
+                    PercentileLines.across(x, share.stale(), "stale reads:", Role.VIOLATION, unit));
+        }
         return new Figure(
-                heading(judged, reads, worst),
-                OverTime.axis(judged.run()),
-                new Axis.Numbers("overwritten for", unit.text(), Scale.LINEAR, -0.06 * top, top),
-                series(reads, worst, unit),
+                Words.heading(this, judged, share.finding(), share.details(), share.notice()),
+                x,
+                y,
+                series,
                 OverTime.bands(judged.run()),
                 List.of());
     }
 
-    private static List<Series> series(
-            List<ReadStaleness> reads, Optional<ReadStaleness> worst, Unit unit) {
+    private static List<Series> marks(
+            List<ReadStaleness> reads, StaleShare share, Unit unit, Axis x, Axis y) {
         List<Series.Point> fresh = new ArrayList<>();
         List<Series.Point> stale = new ArrayList<>();
         for (ReadStaleness read : reads) {
-            double at = OverTime.seconds(read.read().invokedNanos());
-            if (!read.stale()) {
-                fresh.add(Series.Point.of(at, 0));
-                continue;
-            }
-            Series.Point point = Series.Point.emphasised(at, unit.of(read.staleNanos()));
-            boolean noted = worst.isPresent() && worst.get().equals(read);
-            stale.add(noted ? point.noted(words(read)) : point);
+            Vertex at =
+                    new Vertex(OverTime.seconds(read.read().invokedNanos()), unit.of(read.staleNanos()));
+            (read.stale() ? stale : fresh)
+                    .add(new Series.Point(at, read.stale() && share.stale().count() <= Cloud.FEW, ""));
         }
         List<Series> series = new ArrayList<>();
         if (!fresh.isEmpty()) {
-            series.add(new Series.Points("fresh", Role.FRESH, Series.Shape.CIRCLE, fresh));
+            series.add(new Series.Points(
+                    "fresh read", Role.FRESH, Shape.CIRCLE, Cloud.visible(fresh, x, y)));
         }
         if (!stale.isEmpty()) {
-            series.add(new Series.Points("stale", Role.VIOLATION, Series.Shape.DIAMOND, stale));
+            series.add(new Series.Points(
+                    "stale read", Role.VIOLATION, Shape.DIAMOND, Cloud.visible(stale, x, y)));
         }
         return series;
-    }
-
-    private Figure.Heading heading(
-            Judged judged, List<ReadStaleness> reads, Optional<ReadStaleness> worst) {
-        long stale = reads.stream().filter(ReadStaleness::stale).count();
-        String count = reads.isEmpty()
-                ? "no reads returned"
-                : stale == 0
-                        ? "none of " + reads.size() + " reads was stale"
-                        : stale + " of " + reads.size()
-                                + (stale == 1 ? " reads was stale" : " reads were stale");
-        return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
-                count,
-                "Staleness of each read over time: " + count
-                        + worst.map(read -> ", the worst by " + words(read)).orElse("") + ".",
-                reads.isEmpty() ? count : "");
-    }
-
-    private static String words(ReadStaleness read) {
-        return SimTime.span(read.staleNanos() / SimTime.MILLI * SimTime.MILLI)
-                + " and "
-                + read.missedWrites()
-                + (read.missedWrites() == 1 ? " write behind" : " writes behind");
     }
 }

@@ -1,22 +1,26 @@
 package dev.anachron.picture.chart.staleness;
 
-import dev.anachron.base.SimTime;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.picture.chart.Chart;
+import dev.anachron.picture.chart.Durations;
 import dev.anachron.picture.chart.Quantiles;
+import dev.anachron.picture.chart.Quantiles.Sample;
+import dev.anachron.picture.chart.Words;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Scale;
 import dev.anachron.picture.model.Series;
+import dev.anachron.picture.model.Series.Vertex;
 import dev.anachron.report.Judged;
-
+import java.util.ArrayList;
 import java.util.List;
 
-/** A line with the percentiles of the staleness of reads. */
+/** A falling line with the share of reads that were staler than each length of time. */
 public final class StalenessDistributionChart implements Chart {
-    private static final double LAST_PERCENTILE = 99.9;
+    /** More steps would make no visible difference. */
+    private static final int MOST_STEPS = 200;
 
     @Override
     public String name() {
@@ -25,14 +29,14 @@ public final class StalenessDistributionChart implements Chart {
 
     @Override
     public String title() {
-        return "Staleness by percentile";
+        return "Distribution of staleness";
     }
 
     @Override
     public String caption() {
-        return "Above 99 stands what 99 of 100 reads did not exceed: the time for which the value"
-                + " that they returned had already been overwritten. Where the line leaves the"
-                + " ground, the reads begin that were stale.";
+        return "The line gives the share of reads that were more out of date than the time below it."
+                + " It begins at the share of stale reads. Median and 99th percentile (p99) are"
+                + " those of the stale reads.";
     }
 
     @Override
@@ -48,40 +52,43 @@ public final class StalenessDistributionChart implements Chart {
 
     /** Draws measured reads. */
     Figure draw(Judged judged, List<ReadStaleness> reads) {
-        Quantiles millis = new Quantiles(reads.stream()
-                .map(read -> SimTime.toMillis(read.staleNanos()))
-                .sorted()
-                .toList());
-        double most = reads.isEmpty() ? 0 : millis.at(100);
+        StaleShare share = StaleShare.of(judged, reads);
+        Quantiles stale = share.stale();
+        boolean any = share.anyStale();
+        Axis.Numbers x = any
+                ? Durations.axis(StaleShare.AXIS, stale.at(0).nanos(), stale.median().nanos(), stale.max().nanos())
+                : Durations.axis(StaleShare.AXIS, 0, 0, 0);
+        double top = any ? Math.min(102, 1.2 * share.percent()) : 100;
         return new Figure(
-                heading(judged, reads, millis),
-                new Axis.Numbers("percentile of reads", "", Scale.NINES, 0, LAST_PERCENTILE),
-                new Axis.Numbers(
-                        "overwritten for", "ms", Scale.SYMLOG, -0.5, Math.max(8, 2 * most)),
-                reads.isEmpty() ? List.of() : series(millis),
+                Words.heading(this, judged, finding(share), share.details(), share.notice()),
+                x,
+                new Axis.Numbers("reads that were staler than this", "%", Scale.LINEAR, 0, top),
+                any ? List.of(line(share, Math.max(0, x.from()))) : List.of(),
                 List.of(),
-                reads.isEmpty() ? List.of() : Quantiles.guides());
+                stale.count() > 1
+                        ? List.of(guide("median", stale.median()), guide("p99", stale.p99()))
+                        : List.of());
     }
 
-    private static List<Series> series(Quantiles millis) {
-        List<Series.Point> named = millis.known().stream()
-                .map(percentile -> Series.Point.emphasised(percentile, millis.at(percentile)))
-                .toList();
-        return List.of(
-                new Series.Line("", Role.VIOLATION, true, false, millis.steps(LAST_PERCENTILE)),
-                new Series.Points("", Role.VIOLATION, Series.Shape.DIAMOND, named));
+    private static String finding(StaleShare share) {
+        return share.stale().count() < 2
+                ? share.finding()
+                : Words.percent(share.percent()) + " of reads were stale, half of those by "
+                        + share.stale().median().text() + " or more";
     }
 
-    private Figure.Heading heading(Judged judged, List<ReadStaleness> reads, Quantiles millis) {
-        long stale = reads.stream().filter(ReadStaleness::stale).count();
-        String words = reads.isEmpty()
-                ? "no reads returned"
-                : stale + " of " + reads.size() + (stale == 1 ? " reads was" : " reads were")
-                        + " stale: " + millis.text();
-        return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
-                words,
-                "Staleness against percentile of all reads: " + words + ".",
-                reads.isEmpty() ? words : "");
+    private static Series line(StaleShare share, double fromMillis) {
+        List<Vertex> steps = new ArrayList<>(List.of(new Vertex(fromMillis, share.percent())));
+        long count = Math.min(share.stale().count(), MOST_STEPS);
+        for (int step = 1; step <= count; step++) {
+            double passed = step / (double) count;
+            steps.add(new Vertex(
+                    share.stale().at(100 * passed).millis(), share.percent() * (1 - passed)));
+        }
+        return new Series.Line("", Role.VIOLATION, true, false, steps);
+    }
+
+    private static Figure.Guide guide(String name, Sample sample) {
+        return new Figure.Guide(sample.millis(), "stale reads: " + name + " " + sample.text());
     }
 }

@@ -19,7 +19,7 @@ record FieldBoard() implements Board {
         List<Tile> tiles = new ArrayList<>();
         still.details(node).forEach((name, value) -> {
             if (tiles.size() < columns) {
-                tiles.add(new Tile(tiles.size(), Role.READ, "", name, value, false));
+                tiles.add(new Tile(tiles.size(), Role.FAINT, "", name, value, false));
             }
         });
         return tiles;

@@ -1,7 +1,6 @@
 package dev.anachron.picture.chart.state;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.engine.Run;
 import dev.anachron.picture.chart.Chart;
 import dev.anachron.picture.chart.Decisive;
 import dev.anachron.picture.model.Axis;
@@ -64,7 +63,7 @@ public final class StateChart implements Chart {
     @Override
     public Figure draw(Judged judged) {
         List<Decisive> moments = Decisive.of(judged);
-        List<StatesAtMoment> stills = stills(judged.run(), moments);
+        List<StatesAtMoment> stills = Decisive.states(judged);
         StatesAtMoment last = stills.get(stills.size() - 1);
         Board board = board(judged, stills);
         List<NodeId> nodes = judged.variant().setup().cluster().nodes().stream()
@@ -96,17 +95,6 @@ public final class StateChart implements Chart {
                         .toList(),
                 bands,
                 List.of());
-    }
-
-    /**
-     * The states at these moments and at the end. An object that appears only at the end gets an
-     * empty cell before.
-     */
-    private static List<StatesAtMoment> stills(Run run, List<Decisive> moments) {
-        List<Long> times = Stream.concat(
-                        moments.stream().map(Decisive::atNanos), Stream.of(run.simulatedNanos()))
-                .toList();
-        return StatesAtMoment.of(run, times).subList(0, moments.size());
     }
 
     /** The number of columns with content, for each moment. */

@@ -1,5 +1,6 @@
 package dev.anachron.picture.chart.throughput;
 
+import dev.anachron.picture.chart.Words;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
@@ -33,8 +34,8 @@ public final class ThroughputChart implements Chart {
     @Override
     public String caption() {
         return "Each step is a window of time, as high as the number of operations that ended in it:"
-                + " successful (ok), certainly without effect (fail), or given up with an unknown"
-                + " outcome (info). While the line of ok is at zero, no client was served.";
+                + " successful (ok), failed without effect, or timed out with an unknown"
+                + " outcome. While the line of ok is at zero, no client was served.";
     }
 
     @Override
@@ -51,7 +52,7 @@ public final class ThroughputChart implements Chart {
                     .orElse(0);
             if (highest > 0) {
                 series.add(new Series.Line(
-                        outcome.text(),
+                        Words.outcome(outcome),
                         role(outcome),
                         true,
                         outcome != Outcome.OK,

@@ -1,9 +1,11 @@
 package dev.anachron.picture.chart.tradeoff;
 
-import dev.anachron.base.Digits;
+import dev.anachron.picture.chart.latency.Latencies;
+import dev.anachron.picture.chart.Quantiles.Sample;
+import dev.anachron.picture.chart.Quantiles;
+import dev.anachron.picture.chart.Durations;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.chart.Comparison;
-import dev.anachron.picture.chart.Unit;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Role;
@@ -34,7 +36,7 @@ public final class LatencyStalenessComparison implements Comparison {
      * @param staleMillis the greatest staleness of a read; 0 for none
      */
     private record Place(
-            String name, int number, double halfMillis, double mostMillis, double staleMillis) {}
+            String name, int number, Sample median, Sample p99, double staleMillis) {}
 
     @Override
     public String name() {
@@ -48,7 +50,7 @@ public final class LatencyStalenessComparison implements Comparison {
 
     @Override
     public String caption() {
-        return "Each mark is a variant: to the left its reads are fast, at the bottom they are fresh. It stands at"
+        return "Each mark is a variant: to the left its reads are fast, at the bottom they are fresh. It is at"
                 + " the median, and its line ends at the 99th percentile. At 0 no read was stale.";
     }
 
@@ -60,14 +62,15 @@ public final class LatencyStalenessComparison implements Comparison {
         }
         List<Series> series = new ArrayList<>();
         places.forEach(place -> series.add(tail(place)));
+        places.forEach(place -> series.add(end(place)));
         places.forEach(place -> series.add(mark(place)));
-        String subtitle = subtitle(places);
+        
         String alt = places.stream()
                         .map(LatencyStalenessComparison::told)
                         .collect(Collectors.joining("; "))
                 + ".";
         return Optional.of(new Figure(
-                new Figure.Heading(title(), subtitle, alt, ""),
+                new Figure.Heading(finding(places), title() + ". Diamonds are medians; lines end at p99, with a cross if it had no answer.", alt, ""),
                 latency(places),
                 staleness(places),
                 series,
@@ -91,15 +94,14 @@ public final class LatencyStalenessComparison implements Comparison {
         List<Place> places = new ArrayList<>();
         int number = 0;
         for (Judged judged : report.variants()) {
-            double half = judged.measure("latency.read.p50");
-            double most = judged.measure("latency.read.p99");
+            Optional<Quantiles> reads = Latencies.ofReads(judged).filter(Latencies::measured).map(Latencies::sent);
             double stale = judged.measure("staleness.max");
-            if (half > 0) {
+            if (reads.isPresent() && reads.get().median().nanos() > 0) {
                 places.add(new Place(
                         judged.variant().name(),
                         number,
-                        half,
-                        Math.max(half, most),
+                        reads.get().median(),
+                        reads.get().p99(),
                         Double.isNaN(stale) ? 0 : stale));
             }
             number++;
@@ -109,46 +111,49 @@ public final class LatencyStalenessComparison implements Comparison {
 
     private static Axis latency(List<Place> places) {
         List<Double> millis = places.stream()
-                .flatMap(place -> Stream.of(place.halfMillis(), place.mostMillis()))
+                .flatMap(place -> Stream.of(place.median().millis(), place.p99().millis()))
                 .sorted()
                 .toList();
         return new Axis.Numbers(
-                "slower reads: median, line to the 99th percentile →",
+                "read latency",
                 "ms",
                 Scale.LOG,
                 millis.get(0) / 2,
-                millis.get(millis.size() - 1) * 2);
+                Durations.tickAbove(millis.get(millis.size() - 1)));
     }
 
     private static Axis staleness(List<Place> places) {
         double most = places.stream().mapToDouble(Place::staleMillis).max().orElse(0);
         return new Axis.Numbers(
-                "↑ staler: the stalest read", "ms", Scale.SYMLOG, -0.5, Math.max(10, most * 2));
+                "staleness of the stalest read", "ms", Scale.SYMLOG, -0.5, Durations.tickAbove(Math.max(8, most)));
     }
 
     /** The fastest and the slowest variant, with their staleness. */
-    private static String subtitle(List<Place> places) {
-        Place fastest = Collections.min(places, Comparator.comparingDouble(Place::halfMillis));
-        Place slowest = Collections.max(places, Comparator.comparingDouble(Place::halfMillis));
-        return "fastest: " + told(fastest) + "; slowest: " + told(slowest);
+    private static String finding(List<Place> places) {
+        Comparator<Place> bySpeed = Comparator.comparingLong(place -> place.median().nanos());
+        return "Fastest: " + told(Collections.min(places, bySpeed)) + ". Slowest: "
+                + told(Collections.max(places, bySpeed));
     }
 
     private static String told(Place place) {
-        return place.name() + ", " + span(place.halfMillis()) + ", "
+        return place.name() + ", " + place.median().text() + ", "
                 + (place.staleMillis() == 0
                         ? "never stale"
-                        : "up to " + span(place.staleMillis()) + " stale");
+                        : "up to " + Durations.text(Math.round(place.staleMillis() * SimTime.MILLI)) + " stale");
     }
 
-    private static String span(double millis) {
-        Unit unit = Unit.suiting((long) (millis * SimTime.MILLI));
-        return Digits.brief(unit.of((long) (millis * SimTime.MILLI))) + " " + unit.text();
+    private static Series end(Place place) {
+        return new Series.Points(
+                "",
+                Role.numbered(place.number()),
+                place.p99().over() ? Series.Shape.CROSS : Series.Shape.SQUARE,
+                List.of(Series.Point.of(place.p99().millis(), place.staleMillis())));
     }
 
     private static Series tail(Place place) {
         List<Series.Vertex> ends = List.of(
-                new Series.Vertex(place.halfMillis(), place.staleMillis()),
-                new Series.Vertex(place.mostMillis(), place.staleMillis()));
+                new Series.Vertex(place.median().millis(), place.staleMillis()),
+                new Series.Vertex(place.p99().millis(), place.staleMillis()));
         return new Series.Line(
                 "", Role.numbered(place.number()), false, Role.repeats(place.number()), ends);
     }
@@ -156,7 +161,7 @@ public final class LatencyStalenessComparison implements Comparison {
     private static Series mark(Place place) {
         Series.Shape shape =
                 Role.repeats(place.number()) ? Series.Shape.HOLLOW_DIAMOND : Series.Shape.DIAMOND;
-        Series.Point point = Series.Point.emphasised(place.halfMillis(), place.staleMillis())
+        Series.Point point = Series.Point.emphasised(place.median().millis(), place.staleMillis())
                 .noted(place.name());
         return new Series.Points("", Role.numbered(place.number()), shape, List.of(point));
     }

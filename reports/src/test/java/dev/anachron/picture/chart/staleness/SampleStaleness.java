@@ -1,5 +1,7 @@
 package dev.anachron.picture.chart.staleness;
 
+import dev.anachron.report.Report;
+import java.util.Optional;
 import dev.anachron.picture.chart.SampleRuns;
 import dev.anachron.picture.model.Figure;
 
@@ -22,5 +24,15 @@ public final class SampleStaleness {
 
     public static Figure small() {
         return new StalenessChart().draw(SampleRuns.small(), SampleRuns.smallStaleness());
+    }
+
+    /** The comparison of variants, of which only the first has the stale read of the small run. */
+    public static Optional<Figure> byVariant(Report report) {
+        return new StalenessComparison()
+                .draw(
+                        report,
+                        judged -> SampleRuns.smallStaleness().stream()
+                                .filter(read -> !read.stale() || judged.equals(report.variants().get(0)))
+                                .toList());
     }
 }

@@ -1,0 +1,202 @@
+package dev.anachron.picture.chart.latency;
+
+import dev.anachron.base.Digits;
+import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.chart.Durations;
+import dev.anachron.picture.chart.OverTime;
+import dev.anachron.picture.chart.Quantiles;
+import dev.anachron.picture.chart.Quantiles.Sample;
+import dev.anachron.picture.chart.Words;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The titles and subtitles of the latency charts of one variant. */
+final class LatencyFindings {
+    private static final String NOTHING = "No client asked for anything";
+
+    /** Fewer operations have no typical latency. */
+    private static final int FEWEST = 5;
+
+    /** A title mentions failures from one in this many operations on. */
+    private static final int ONE_FAILURE_IN = 20;
+
+    private final Run run;
+    private final List<Latencies> kinds;
+
+    LatencyFindings(Run run, List<Latencies> kinds) {
+        this.run = run;
+        this.kinds = kinds;
+    }
+
+    /** The gravest thing that the chart over time shows. */
+    String overTime() {
+        if (kinds.isEmpty()) {
+            return NOTHING;
+        }
+        if (kinds.stream().anyMatch(one -> !one.unanswered().isEmpty())) {
+            return when(Latencies::unanswered, fate());
+        }
+        if (kinds.stream()
+                .anyMatch(one -> (long) ONE_FAILURE_IN * one.failed().size() >= one.sent().count()
+                        && !one.failed().isEmpty())) {
+            return when(Latencies::failed, "failed");
+        }
+        return Stream.concat(
+                        measured().flatMap(one -> slowdown(one).stream()),
+                        measured().flatMap(one -> spike(one).stream()))
+                .findFirst()
+                .orElseGet(() -> each("The median ", ", the median ", OperationKind::noun, " took ", Quantiles::median));
+    }
+
+    /** The tail of the distribution. */
+    String distribution() {
+        Optional<Latencies> worst = measured()
+                .max(Comparator.comparingDouble(one -> one.sent().percentOver()))
+                .filter(one -> one.sent().max().over());
+        if (worst.isPresent()) {
+            Latencies one = worst.get();
+            return Words.percent(one.sent().percentOver()) + " of " + one.kind().plural() + " "
+                    + one.fate()
+                    + (one.omissionHidesOutage()
+                            ? ", or " + Words.percent(one.due().percentOver())
+                                    + " counting those never sent"
+                            : "");
+        }
+        if (measured().findAny().isEmpty()) {
+            return kinds.isEmpty() ? NOTHING : "Every operation failed";
+        }
+        if (measured().anyMatch(one -> one.sent().count() < 100)) {
+            return each("The slowest ", ", the slowest ", OperationKind::noun, " took ", Quantiles::max);
+        }
+        return each("99% of ", ", 99% of ", OperationKind::plural, " took at most ", Quantiles::p99);
+    }
+
+    /** The operations that were counted, and what waiting clients left out. */
+    String details() {
+        if (kinds.isEmpty()) {
+            return "";
+        }
+        List<String> troubles = new ArrayList<>();
+        add(troubles, Latencies::timedOut, " timed out");
+        add(troubles, Latencies::abandoned, " got no answer");
+        add(troubles, Latencies::failed, " failed");
+        List<String> counts = kinds.stream()
+                .map(one -> Words.count(one.sent().count() + one.failed().size(), one.kind().noun()))
+                .toList();
+        return Words.list(counts)
+                + (troubles.isEmpty() ? ", all answered." : ", of which " + Words.list(troubles) + ".")
+                + omission();
+    }
+
+    private void add(List<String> troubles, Function<Latencies, List<Operation>> which, String verb) {
+        long count = kinds.stream().mapToLong(one -> which.apply(one).size()).sum();
+        if (count > 0) {
+            troubles.add(Digits.grouped(count) + verb);
+        }
+    }
+
+    private String omission() {
+        List<Latencies> hidden = kinds.stream().filter(Latencies::omissionMatters).toList();
+        if (hidden.isEmpty()) {
+            return "";
+        }
+        List<String> counts = hidden.stream()
+                .map(one -> Words.count(one.neverSent(), one.kind().noun()))
+                .toList();
+        List<String> effects = hidden.stream()
+                .map(one -> one.omissionHidesOutage()
+                        ? Words.percent(one.due().percentOver()) + " of " + one.kind().plural()
+                                + " get no answer"
+                        : "the " + one.kind().noun() + " p99 is " + one.due().p99().text())
+                .toList();
+        return " Waiting clients never sent about " + Words.list(counts) + "; with those, "
+                + Words.list(effects) + ".";
+    }
+
+    private Stream<Latencies> measured() {
+        return kinds.stream().filter(Latencies::measured);
+    }
+
+    private String fate() {
+        return kinds.stream()
+                .max(Comparator.comparingInt(one -> one.abandoned().size()))
+                .orElseThrow()
+                .fate();
+    }
+
+    /** {@code 13 reads and 1 write timed out during the fault}. */
+    private String when(Function<Latencies, List<Operation>> which, String verb) {
+        List<String> counts = kinds.stream()
+                .filter(one -> !which.apply(one).isEmpty())
+                .map(one -> Words.count(which.apply(one).size(), one.kind().noun()))
+                .toList();
+        List<Operation> all = kinds.stream().flatMap(one -> which.apply(one).stream()).toList();
+        String what = Words.list(counts) + " " + verb;
+        long disturbed = all.stream().filter(this::disturbed).count();
+        if (disturbed > 0) {
+            return what + (disturbed == all.size() ? "" : ", " + Digits.grouped(disturbed) + " of them") + duringFaults();
+        }
+        long[] invoked = all.stream().mapToLong(Operation::invokedNanos).sorted().toArray();
+        String first = moment(invoked[0]);
+        String last = moment(invoked[invoked.length - 1]);
+        return what + (first.equals(last) ? ", sent at " + first : ", sent from " + first + " to " + last);
+    }
+
+    private boolean disturbed(Operation operation) {
+        return run.faults().stream().anyMatch(fault -> fault.overlaps(operation));
+    }
+
+    private String duringFaults() {
+        return run.faults().size() == 1 ? " during the fault" : " during faults";
+    }
+
+    private Optional<String> slowdown(Latencies one) {
+        List<Sample> during = new ArrayList<>();
+        List<Sample> otherwise = new ArrayList<>();
+        for (Operation operation : one.answered()) {
+            (disturbed(operation) ? during : otherwise).add(Sample.of(operation.latencyNanos()));
+        }
+        if (during.size() < FEWEST || otherwise.size() < FEWEST) {
+            return Optional.empty();
+        }
+        Sample slow = new Quantiles(during).median();
+        Sample usual = new Quantiles(otherwise).median();
+        return slow.nanos() <= 2 * usual.nanos()
+                ? Optional.empty()
+                : Optional.of("The median " + one.kind().noun() + " took " + slow.text()
+                        + duringFaults() + ", and " + usual.text() + " otherwise");
+    }
+
+    private static Optional<String> spike(Latencies one) {
+        Sample median = one.sent().median();
+        long mostNanos = one.sent().max().nanos();
+        return one.answered().stream()
+                .filter(slowest -> slowest.latencyNanos() == mostNanos && mostNanos > 10 * median.nanos())
+                .findFirst()
+                .map(slowest -> "The median " + one.kind().noun() + " took " + median.text()
+                        + ", but one sent at " + moment(slowest.invokedNanos()) + " took "
+                        + Durations.text(slowest.latencyNanos()));
+    }
+
+    /** {@code The median read took 4 ms, the median write 9 ms}. */
+    private String each(String opening, String further, Function<OperationKind, String> noun, String verb, Function<Quantiles, Sample> which) {
+        StringBuilder text = new StringBuilder();
+        for (Latencies one : measured().toList()) {
+            boolean first = text.length() == 0;
+            text.append(first ? opening : further)
+                    .append(noun.apply(one.kind()))
+                    .append(first ? verb : " ")
+                    .append(which.apply(one.sent()).text());
+        }
+        return text.toString();
+    }
+
+    private static String moment(long atNanos) {
+        return Digits.plain(OverTime.seconds(atNanos), 2) + " s";
+    }
+}
