@@ -1,5 +1,7 @@
 package dev.anachron.picture.diagram;
 
+import dev.anachron.picture.label.Lettering;
+import dev.anachron.picture.label.Label;
 import static dev.anachron.picture.diagram.SvgCanvas.number;
 
 import dev.anachron.base.Command;

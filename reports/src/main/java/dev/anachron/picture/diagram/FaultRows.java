@@ -1,5 +1,6 @@
 package dev.anachron.picture.diagram;
 
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.spi.Spelling;
 import dev.anachron.engine.Run.FaultReport;
 

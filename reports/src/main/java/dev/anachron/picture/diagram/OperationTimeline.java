@@ -1,5 +1,7 @@
 package dev.anachron.picture.diagram;
 
+import dev.anachron.picture.label.Lettering;
+import dev.anachron.picture.label.Box;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.check.invariant.Roles;
@@ -132,7 +134,7 @@ public final class OperationTimeline {
             double width = Math.max(6, scale.x(focus.toNanos()) - x);
             canvas.rect(
                     "focus",
-                    new SvgCanvas.Box(x, lanesTop - 5, width, bottom - lanesTop + 5),
+                    new Box(x, lanesTop - 5, width, bottom - lanesTop + 5),
                     "Enlarged below: " + focus.text());
         }
         if (near) {
@@ -167,7 +169,7 @@ public final class OperationTimeline {
                     + TimeSpan.seconds(fault.untilNanos());
             canvas.rect(
                     "fault",
-                    new SvgCanvas.Box(x, y, width, bottom - y),
+                    new Box(x, y, width, bottom - y),
                     fault.what() + ", " + span);
             canvas.text(Lettering.FAULT, "start", placed.labelX(), y + 13, placed.label());
         }
@@ -205,7 +207,7 @@ public final class OperationTimeline {
             String text = era + " " + leader.epoch();
             canvas.rect(
                     "reign",
-                    new SvgCanvas.Box(x, y + 2, width, LEADER_ROW - 4),
+                    new Box(x, y + 2, width, LEADER_ROW - 4),
                     leader.node() + " believes it leads " + text + ", from "
                             + leader.span().text());
             drawOutvoted(leader, y);
@@ -225,7 +227,7 @@ public final class OperationTimeline {
             double y = top + locks.indexOf(hold.lock()) * LEADER_ROW;
             double x = scale.x(hold.span().fromNanos());
             double width = Math.max(2, scale.x(hold.span().toNanos()) - x);
-            canvas.rect("reign", new SvgCanvas.Box(x, y + 2, width, LEADER_ROW - 4), hold.text());
+            canvas.rect("reign", new Box(x, y + 2, width, LEADER_ROW - 4), hold.text());
             String name = hold.client().name();
             String full = name + ", token " + hold.token();
             String label = fits(full, width) ? full : name;
@@ -251,7 +253,7 @@ public final class OperationTimeline {
         double width = Math.max(1.5, scale.x(leader.span().toNanos()) - x);
         canvas.rect(
                 "outvoted",
-                new SvgCanvas.Box(x, y + 2, width, LEADER_ROW - 4),
+                new Box(x, y + 2, width, LEADER_ROW - 4),
                 leader.node() + " was voted out at " + TimeSpan.seconds(since)
                         + " and did not know it until "
                         + TimeSpan.seconds(leader.span().toNanos()));

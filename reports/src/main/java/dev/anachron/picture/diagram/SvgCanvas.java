@@ -1,5 +1,9 @@
 package dev.anachron.picture.diagram;
 
+import dev.anachron.picture.label.LabelLayout;
+import dev.anachron.picture.label.Lettering;
+import dev.anachron.picture.label.Label;
+import dev.anachron.picture.label.Box;
 import java.util.List;
 import dev.anachron.base.Digits;
 
@@ -125,16 +129,6 @@ public final class SvgCanvas {
         out.append(' ').append(name).append("=\"").append(number(value)).append('"');
     }
 
-    /** A rectangle. */
-    public record Box(double x, double y, double width, double height) {}
-
-    /**
-     * A number with at most one decimal. More would be invisible, and each byte counts thousands of
-     * times.
-     */
-    public static String number(double value) {
-        return Digits.plain(Math.round(value * 10) / 10.0, 1);
-    }
 
     static String escape(String text) {
         return text.replace("&", "&amp;")

@@ -1,9 +1,9 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.picture.label.Box;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.render.Drawing.Anchor;
 import dev.anachron.picture.render.Drawing.At;
-import dev.anachron.picture.render.Drawing.Box;
 import dev.anachron.picture.render.Drawing.Look;
 import dev.anachron.picture.render.Drawing.Text;
 
@@ -49,7 +49,7 @@ final class BandLabels {
         }
         wanted.sort(Comparator.comparingDouble(Wanted::x).reversed());
         for (Wanted one : wanted) {
-            labels.add(one.x, TextWidth.cut(one.words, LOOK.size(), right - left), right);
+            labels.add(one.x, TextWidth.cut(one.words, LOOK, right - left), right);
         }
         return labels;
     }

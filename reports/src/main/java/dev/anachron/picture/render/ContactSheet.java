@@ -40,7 +40,7 @@ public final class ContactSheet {
         /** The same as {@link Png#render(Figure)}. */
         public synchronized byte[] png() {
             if (png == null) {
-                int[] pixels = Pixels.of(Png.image(figure, Png.WIDTH, Png.HEIGHT));
+                int[] pixels = Png.pixels(Png.image(figure, Png.WIDTH, Png.HEIGHT));
                 reduce(pixels, grid(), (row * HEIGHT * columns + column) * WIDTH);
                 png = PngFile.bytes(pixels, Png.WIDTH);
             }
@@ -84,7 +84,7 @@ public final class ContactSheet {
         if (grid == null) {
             int width = columns * WIDTH;
             grid = new int[width * rows * HEIGHT];
-            Arrays.fill(grid, 0, width, Pixels.WHITE);
+            Arrays.fill(grid, 0, width, 0xFFFFFF);
             for (int at = width; at < grid.length; at += width) {
                 System.arraycopy(grid, 0, grid, at, width);
             }

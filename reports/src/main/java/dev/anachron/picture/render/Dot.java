@@ -1,9 +1,5 @@
 package dev.anachron.picture.render;
 
-import java.awt.image.BufferedImage;
-import java.awt.Graphics2D;
-import java.awt.Color;
-import java.awt.BasicStroke;
 import dev.anachron.picture.model.Series;
 
 import java.awt.Shape;
@@ -11,46 +7,11 @@ import java.awt.geom.Ellipse2D;
 import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
 
-/** A single mark, drawn once as a square of pixels and then copied to all its places. */
+/** The forms of single marks for Java2D, around the origin. */
 final class Dot {
-    private static final float OUTLINE = 2;
+    private Dot() {}
 
-    private final int side;
-    private final int[] coverage;
-
-    /** The mark of these dots, with this many pixels per design unit. */
-    Dot(Drawing.Dots dots, double scale) {
-        side = 2 * (int) Math.ceil((dots.size() / 2 + OUTLINE) * scale);
-        BufferedImage image = new BufferedImage(side, side, BufferedImage.TYPE_INT_RGB);
-        Graphics2D graphics = image.createGraphics();
-        Png.pin(graphics);
-        graphics.translate(side / 2, side / 2);
-        graphics.scale(scale, scale);
-        graphics.setPaint(Color.BLUE);
-        Shape shape = of(dots.shape(), dots.size());
-        if (dots.shape().open()) {
-            graphics.setStroke(new BasicStroke(OUTLINE));
-            graphics.draw(shape);
-        } else {
-            graphics.fill(shape);
-        }
-        graphics.dispose();
-        coverage = Pixels.of(image);
-        for (int i = 0; i < coverage.length; i++) {
-            coverage[i] &= 0xFF;
-        }
-    }
-
-    int side() {
-        return side;
-    }
-
-    /** For each pixel, line after line, how much of it the mark covers: from 0 to 255. */
-    int[] coverage() {
-        return coverage;
-    }
-
-    private static Shape of(Series.Shape shape, double size) {
+    static Shape of(Series.Shape shape, double size) {
         double half = size / 2;
         return switch (shape) {
             case CIRCLE -> new Ellipse2D.Double(-half, -half, size, size);

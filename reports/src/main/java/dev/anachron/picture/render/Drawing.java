@@ -1,5 +1,6 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.picture.label.Box;
 import org.jspecify.annotations.Nullable;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series.Shape;
@@ -35,16 +36,6 @@ record Drawing(
     /** A place. */
     record At(double x, double y) {}
 
-    /** A rectangle; a rule has no width. */
-    record Box(double x, double y, double width, double height) {
-        double right() {
-            return x + width;
-        }
-
-        double bottom() {
-            return y + height;
-        }
-    }
 
     /** A labelled position on an axis. */
     record Tick(double at, String label) {}

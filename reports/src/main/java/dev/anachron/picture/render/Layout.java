@@ -1,11 +1,15 @@
 package dev.anachron.picture.render;
 
+import java.util.Locale;
+import dev.anachron.picture.label.Lettering;
+import dev.anachron.picture.label.LabelLayout;
+import dev.anachron.picture.label.Label;
+import dev.anachron.picture.label.Box;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Series;
 import dev.anachron.picture.render.Drawing.Anchor;
 import dev.anachron.picture.render.Drawing.At;
-import dev.anachron.picture.render.Drawing.Box;
 import dev.anachron.picture.render.Drawing.Look;
 import dev.anachron.picture.render.Drawing.Text;
 import dev.anachron.picture.render.Drawing.Tick;
@@ -71,8 +75,8 @@ final class Layout {
                 height,
                 plot,
                 ticks(figure.x(), (int) Math.min(10, width / TICK_ROOM), f -> plot.x() + f * plot.width()),
-                ticks(figure.y(), 7, f -> plot.bottom() - f * plot.height()),
-                List.copyOf(texts),
+                apart(ticks(figure.y(), 7, f -> plot.bottom() - f * plot.height())),
+                legible(),
                 List.copyOf(inks.inks()),
                 List.copyOf(keys),
                 bands(place),
@@ -166,6 +170,36 @@ final class Layout {
         return Ticks.of(axis, most).stream()
                 .map(mark -> new Tick(at.applyAsDouble(mark.fraction()), mark.label()))
                 .toList();
+    }
+
+    /** Of many lanes, only as many are named as there is room for. */
+    private static List<Tick> apart(List<Tick> ticks) {
+        List<Tick> kept = new ArrayList<>();
+        for (Tick tick : ticks) {
+            if (kept.isEmpty() || Math.abs(tick.at() - kept.get(kept.size() - 1).at()) >= Drawing.TICK_SIZE) {
+                kept.add(tick);
+            }
+        }
+        return kept;
+    }
+
+    /** The texts within the picture, without those that would lie on an earlier one. */
+    private List<Text> legible() {
+        LabelLayout layout = new LabelLayout(Drawing.WIDTH, height);
+        List<Text> placed = new ArrayList<>();
+        for (Text text : texts) {
+            layout.place(new Label(
+                            new Lettering("", text.look().size(), text.look().bold()),
+                            text.anchor().name().toLowerCase(Locale.ROOT),
+                            text.at().x(),
+                            text.at().y(),
+                            List.of(text.words()),
+                            Label.Reach.NONE,
+                            Label.Rest.NONE))
+                    .ifPresent(one -> placed.add(
+                            new Text(text.words(), new At(one.x(), text.at().y()), text.anchor(), text.look())));
+        }
+        return List.copyOf(placed);
     }
 
     private static String label(Axis axis) {

@@ -1,11 +1,11 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.picture.label.Box;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series;
 import dev.anachron.picture.render.Drawing.Anchor;
 import dev.anachron.picture.render.Drawing.At;
-import dev.anachron.picture.render.Drawing.Box;
 import dev.anachron.picture.render.Drawing.Boxes;
 import dev.anachron.picture.render.Drawing.Dots;
 import dev.anachron.picture.render.Drawing.Ink;
@@ -35,7 +35,7 @@ final class MarkLayout {
     private static final Look CARD = new Look(14, true, false);
 
     private static final double CELL_FRAME = 2.5;
-    private static final double CELL_WORDS_LEAST = 10.5;
+    private static final double CELL_WORDS_LEAST = 9;
     private static final double CELL_WORDS_MOST = 16;
 
     private final Place place;
@@ -190,13 +190,15 @@ final class MarkLayout {
         }
     }
 
-    /** Writes a text in a smaller size rather than cutting it, as long as it is legible. */
+    /** Writes a text in a smaller size if it is too wide, as long as it is legible. A part of it would mislead. */
     private void cellText(String words, At at, Look look, double width) {
         double wide =
                 look.bold() ? TextWidth.bold(words, look.size()) : TextWidth.of(words, look.size());
         double size = Math.max(CELL_WORDS_LEAST, look.size() * Math.min(1, width / wide));
-        String cut = TextWidth.cut(words, look.bold() ? size * 1.09 : size, width + 0.01);
-        texts.add(new Text(cut, at, Anchor.MIDDLE, new Look(size, look.bold(), false)));
+        Look smaller = new Look(size, look.bold(), false);
+        if (TextWidth.of(words, smaller) <= width + 0.01) {
+            texts.add(new Text(words, at, Anchor.MIDDLE, smaller));
+        }
     }
 
     private Lead lead(Role role, Series.Link link) {

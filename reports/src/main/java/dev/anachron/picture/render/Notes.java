@@ -1,9 +1,9 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.picture.label.Box;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.render.Drawing.Anchor;
 import dev.anachron.picture.render.Drawing.At;
-import dev.anachron.picture.render.Drawing.Box;
 import dev.anachron.picture.render.Drawing.Dots;
 import dev.anachron.picture.render.Drawing.Ink;
 import dev.anachron.picture.render.Drawing.Lead;

@@ -1,9 +1,9 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.picture.label.Box;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Series.Vertex;
 import dev.anachron.picture.render.Drawing.At;
-import dev.anachron.picture.render.Drawing.Box;
 
 /** Converts values of a figure into positions in the plot. */
 record Place(Figure figure, Box plot) {

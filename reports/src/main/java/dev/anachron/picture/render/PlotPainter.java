@@ -1,120 +1,80 @@
 package dev.anachron.picture.render;
 
-import org.jfree.chart.renderer.xy.DefaultXYItemRenderer;
-import java.awt.geom.Path2D;
+import dev.anachron.picture.label.Box;
 import dev.anachron.picture.model.Palette;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.render.Drawing.Box;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
+import org.jfree.chart.JFreeChart;
 import org.jfree.chart.axis.AxisSpace;
 import org.jfree.chart.axis.AxisState;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.axis.NumberTick;
+import org.jfree.chart.plot.DatasetRenderingOrder;
+import org.jfree.chart.plot.IntervalMarker;
 import org.jfree.chart.plot.XYPlot;
+import org.jfree.chart.renderer.xy.StandardXYBarPainter;
+import org.jfree.chart.renderer.xy.XYBarRenderer;
+import org.jfree.chart.renderer.xy.XYItemRenderer;
+import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
+import org.jfree.chart.ui.Layer;
 import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.chart.ui.TextAnchor;
+import org.jfree.data.xy.XYDataset;
+import org.jfree.data.xy.XYIntervalSeries;
+import org.jfree.data.xy.XYIntervalSeriesCollection;
+import org.jfree.data.xy.XYSeries;
+import org.jfree.data.xy.XYSeriesCollection;
 
 /**
- * Paints the plot of a drawing. JFreeChart draws axes and grid, Java2D the lines, and {@link Pixels} the rest.
- * The axes use design units, since the layout has already converted all values.
+ * Converts the plot of a drawing into a JFreeChart: axes, grid, bands and marks. Its axes use
+ * design units, since the layout has already converted all values.
  */
 final class PlotPainter {
     static final Color TEXT = new Color(0x22, 0x22, 0x22);
     private static final Color GRID = new Color(0xE2, 0xE2, 0xE2);
     private static final Color LINE = new Color(0x77, 0x77, 0x77);
-    private static final int BAND_ALPHA = 20;
-    private static final int RULE = 0x9A9A9A;
-    private static final double RULE_DASH = 3;
-    private static final double STROKE_WIDTH = 2.5;
+    private static final Color BAND = new Color(0x22, 0x22, 0x22, 20);
+    
 
     private final Drawing drawing;
-    private final Graphics2D graphics;
-    private final Pixels pixels;
     private final XYPlot plot = new XYPlot();
 
-    private PlotPainter(Drawing drawing, Graphics2D graphics, Pixels pixels) {
+    private PlotPainter(Drawing drawing) {
         this.drawing = drawing;
-        this.graphics = graphics;
-        this.pixels = pixels;
     }
 
-    /** Paints everything but the texts onto white paper. */
-    static void paint(Drawing drawing, Graphics2D graphics, Pixels pixels) {
-        new PlotPainter(drawing, graphics, pixels).paint();
+    static void paint(Drawing drawing, Graphics2D graphics) {
+        JFreeChart chart = new PlotPainter(drawing).chart();
+        chart.draw(graphics, new Rectangle2D.Double(0, 0, Drawing.WIDTH, drawing.height()));
     }
 
-    private void paint() {
-        Box box = drawing.plot();
-        Box paper = new Box(0, 0, Drawing.WIDTH, drawing.height());
-        pixels.shade(drawing.bands(), box, TEXT.getRGB(), BAND_ALPHA);
-        drawing.rules().forEach(rule -> rule(rule, paper));
+    private JFreeChart chart() {
         axes();
-        plot.draw(graphics, rectangle(paper), null, null, null);
-        graphics.setClip(rectangle(box));
-        drawing.inks().forEach(ink -> ink(ink, box));
-        graphics.setClip(null);
-        drawing.keys().forEach(key -> ink(key, paper));
-    }
-
-    private static Rectangle2D rectangle(Box box) {
-        return new Rectangle2D.Double(box.x(), box.y(), box.width(), box.height());
-    }
-
-    private void rule(Box rule, Box paper) {
-        List<Drawing.At> ends =
-                List.of(new Drawing.At(rule.x(), rule.y()), new Drawing.At(rule.x(), rule.bottom()));
-        pixels.steps(ends, 1, RULE_DASH, RULE_DASH, paper, RULE);
-    }
-
-    private void ink(Drawing.Ink ink, Box within) {
-        int rgb = Palette.rgb(ink.role());
-        if (ink instanceof Drawing.Boxes boxes) {
-            int fill = boxes.pale() ? pale(ink.role()).getRGB() & Pixels.WHITE : rgb;
-            boxes.boxes().forEach(box -> pixels.fill(box, within, fill));
-        } else if (ink instanceof Drawing.Dots dots && !dots.places().isEmpty()) {
-            Dot dot = new Dot(dots, pixels.scale());
-            // Keys are not clipped to the plot, and show the full colour.
-            int alpha = within.equals(drawing.plot()) ? (int) (255 * dots.opacity()) : 255;
-            dots.places().forEach(at -> pixels.stamp(dot, at, within, rgb, alpha));
-        } else if (ink instanceof Drawing.Stroke stroke) {
-            line(ink.role(), STROKE_WIDTH, stroke.dashed(), stroke.places(), within);
-        } else if (ink instanceof Drawing.Lead lead) {
-            line(ink.role(), Drawing.Lead.WIDTH, false, List.of(lead.from(), lead.to()), within);
+        for (Box band : drawing.bands()) {
+            // A band without length is still a line.
+            double to = Math.max(band.right(), band.x() + 1);
+            IntervalMarker marker = new IntervalMarker(band.x(), to, BAND);
+            marker.setOutlinePaint(null);
+            plot.addDomainMarker(marker, Layer.BACKGROUND);
         }
-    }
-
-    private void line(Role role, double width, boolean dashed, List<Drawing.At> places, Box within) {
-        if (isStepped(places)) {
-            double gap = dashed ? Drawing.Stroke.GAP : 0;
-            pixels.steps(places, width, Drawing.Stroke.DASH, gap, within, Palette.rgb(role));
-            return;
+        int index = 0;
+        for (Drawing.Ink ink : drawing.inks()) {
+            plot.setDataset(index, dataset(ink));
+            plot.setRenderer(index, renderer(ink));
+            index++;
         }
-        graphics.setPaint(colour(role));
-        graphics.setStroke(stroke(width, dashed));
-        Path2D path = new Path2D.Double();
-        for (Drawing.At at : places) {
-            if (path.getCurrentPoint() == null) {
-                path.moveTo(at.x(), at.y());
-            } else {
-                path.lineTo(at.x(), at.y());
-            }
-        }
-        graphics.draw(path);
-    }
-
-    private static boolean isStepped(List<Drawing.At> places) {
-        for (int i = 1; i < places.size(); i++) {
-            Drawing.At from = places.get(i - 1);
-            if (from.x() != places.get(i).x() && from.y() != places.get(i).y()) {
-                return false;
-            }
-        }
-        return true;
+        plot.setDatasetRenderingOrder(DatasetRenderingOrder.FORWARD);
+        JFreeChart chart = new JFreeChart(null, null, plot, false);
+        chart.setBackgroundPaint(null);
+        chart.setPadding(RectangleInsets.ZERO_INSETS);
+        chart.setAntiAlias(true);
+        chart.setTextAntiAlias(true);
+        return chart;
     }
 
     /** Sets the axes so that the data area is exactly where the layout put the plot. */
@@ -143,26 +103,81 @@ final class PlotPainter {
         // JDKs differ in how they draw its line, which is half a unit wide and has round corners.
         plot.setOutlineVisible(false);
         plot.setBackgroundPaint(null);
-        // A plot without a renderer has no grid.
-        plot.setRenderer(new DefaultXYItemRenderer());
         plot.setDomainGridlinesVisible(false);
         plot.setRangeGridlinePaint(GRID);
         plot.setRangeGridlineStroke(new BasicStroke(1));
     }
 
-    /** Joins are bevelled. Round ones differ by a shade in single pixels between JDK 17 and 25. */
-    private static BasicStroke stroke(double width, boolean dashed) {
-        float[] dashes = dashed ? new float[] {Drawing.Stroke.DASH, Drawing.Stroke.GAP} : null;
-        return new BasicStroke((float) width, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL, 10, dashes, 0);
+    private static XYDataset dataset(Drawing.Ink ink) {
+        if (ink instanceof Drawing.Boxes boxes) {
+            XYIntervalSeries series = new XYIntervalSeries("", false, true);
+            for (Box box : boxes.boxes()) {
+                series.add(box.x(), box.x(), box.right(), box.y(), box.y(), box.bottom());
+            }
+            XYIntervalSeriesCollection intervals = new XYIntervalSeriesCollection();
+            intervals.addSeries(series);
+            return intervals;
+        }
+        XYSeries series = new XYSeries("", false, true);
+        places(ink).forEach(at -> series.add(at.x(), at.y(), false));
+        return new XYSeriesCollection(series);
     }
 
-    static Color colour(Role role) {
-        return new Color(Palette.rgb(role));
+    private static List<Drawing.At> places(Drawing.Ink ink) {
+        if (ink instanceof Drawing.Lead lead) {
+            return List.of(lead.from(), lead.to());
+        }
+        return ink instanceof Drawing.Dots dots ? dots.places() : ((Drawing.Stroke) ink).places();
+    }
+
+    private static XYItemRenderer renderer(Drawing.Ink ink) {
+        if (ink instanceof Drawing.Boxes boxes) {
+            XYBarRenderer bars = new XYBarRenderer();
+            bars.setUseYInterval(true);
+            bars.setBarPainter(new StandardXYBarPainter());
+            bars.setShadowVisible(false);
+            bars.setDrawBarOutline(false);
+            bars.setSeriesPaint(0, boxes.pale() ? pale(ink.role()) : colour(ink.role(), 255));
+            return bars;
+        } else if (ink instanceof Drawing.Dots dots) {
+            return dots(dots);
+        }
+        XYLineAndShapeRenderer line = new XYLineAndShapeRenderer(true, false);
+        line.setDrawSeriesLineAsPath(true);
+        line.setSeriesStroke(
+                0,
+                ink instanceof Drawing.Stroke stroke
+                        ? stroke(stroke.dashed())
+                        : new BasicStroke((float) Drawing.Lead.WIDTH));
+        line.setSeriesPaint(0, colour(ink.role(), 255));
+        return line;
+    }
+
+    /** Joins are bevelled. Round ones differ by a shade in single pixels between JDK 17 and 25. */
+    static BasicStroke stroke(boolean dashed) {
+        float[] dashes = dashed ? new float[] {Drawing.Stroke.DASH, Drawing.Stroke.GAP} : null;
+        return new BasicStroke(2.5f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL, 10, dashes, 0);
+    }
+
+    private static XYItemRenderer dots(Drawing.Dots dots) {
+        boolean open = dots.shape().open();
+        XYLineAndShapeRenderer renderer = new XYLineAndShapeRenderer(false, true);
+        renderer.setSeriesShape(0, Dot.of(dots.shape(), dots.size()));
+        renderer.setSeriesPaint(0, colour(dots.role(), (int) (255 * dots.opacity())));
+        renderer.setSeriesShapesFilled(0, !open);
+        renderer.setDrawOutlines(open);
+        renderer.setSeriesOutlineStroke(0, new BasicStroke(2));
+        return renderer;
+    }
+
+    static Color colour(Role role, int alpha) {
+        int rgb = Palette.rgb(role);
+        return new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF, alpha);
     }
 
     /** The colour on white paper, but opaque. */
-    private static Color pale(Role role) {
-        Color full = colour(role);
+    static Color pale(Role role) {
+        Color full = colour(role, 255);
         return new Color(paled(full.getRed()), paled(full.getGreen()), paled(full.getBlue()));
     }
 

@@ -21,7 +21,7 @@ final class PngFile {
 
     /** The content of the file for an image that has one {@code int} per pixel. */
     static byte[] bytes(BufferedImage image) {
-        return bytes(Pixels.of(image), image.getWidth());
+        return bytes(Png.pixels(image), image.getWidth());
     }
 
     /** The content of the file for pixels, line after line. */

@@ -26,7 +26,8 @@ public final class Preview {
         double y = lines(texts, question, QUESTION, MARGIN + 50, 3);
         lines(texts, answer, ANSWER, y + 24, 5);
         texts.add(new Text(source, new At(MARGIN, HEIGHT - MARGIN / 2), Anchor.START, SOURCE));
-        return PngFile.bytes(Png.paint(WIDTH, HEIGHT, (graphics, pixels) -> {
+        return PngFile.bytes(Png.paint(WIDTH, HEIGHT, graphics -> {
+            Png.pin(graphics);
             graphics.setPaint(PlotPainter.TEXT);
             graphics.fill(new Rectangle2D.Double(0, 0, WIDTH, 16));
             texts.forEach(text -> Png.text(graphics, text));

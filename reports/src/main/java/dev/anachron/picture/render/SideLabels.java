@@ -1,5 +1,6 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.picture.label.Box;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series;
@@ -50,7 +51,7 @@ final class SideLabels {
         List<Label> sorted = labels.stream()
                 .sorted(Comparator.comparingDouble(label -> place.y(label.y)))
                 .toList();
-        Drawing.Box plot = place.plot();
+        Box plot = place.plot();
         double row = Math.min(ROW, plot.height() / Math.max(1, sorted.size()));
         double[] heights = new double[sorted.size()];
         double free = plot.y();

@@ -1,9 +1,9 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.picture.diagram.Label;
+import dev.anachron.picture.label.Label;
 import java.util.TreeSet;
 import java.util.Set;
-import dev.anachron.picture.diagram.Lettering;
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.base.Command;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.render.TextWidth;

@@ -1,7 +1,7 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.picture.diagram.Label;
-import dev.anachron.picture.diagram.Lettering;
+import dev.anachron.picture.label.Label;
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.render.TextWidth;

@@ -1,9 +1,10 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.picture.diagram.Label;
+import dev.anachron.picture.label.Box;
+import dev.anachron.picture.label.Label;
 import dev.anachron.base.Digits;
 import java.util.Collections;
-import dev.anachron.picture.diagram.Lettering;
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.render.TextWidth;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
@@ -195,7 +196,7 @@ final class RunOverview {
 
     void draw() {
         double top = y.values().stream().mapToDouble(one -> one).min().orElse(0) - step / 2;
-        canvas.rect("ground", new SvgCanvas.Box(left, top, width - left, bottom - top), "");
+        canvas.rect("ground", new Box(left, top, width - left, bottom - top), "");
         ruler.drawFaults(others());
         y.forEach((party, at) -> {
             ruler.drawLine(at);
@@ -267,7 +268,7 @@ final class RunOverview {
     private void drawSilence(Silence silence, double at) {
         double from = ruler.x(silence.fromNanos());
         double to = ruler.x(silence.toNanos());
-        canvas.rect("wrong", new SvgCanvas.Box(from, at - half, to - from, 2 * half), "");
+        canvas.rect("wrong", new Box(from, at - half, to - from, 2 * half), "");
         List<String> texts = texts(silence);
         canvas.text(Lettering.BOLD.and("on"), "middle", (from + to) / 2, at + 4.5, fitting(texts, to - from));
     }
@@ -317,7 +318,7 @@ final class RunOverview {
             List<String> texts) {
         double from = ruler.x(fromNanos);
         double to = Math.max(from + 1, ruler.x(toNanos));
-        canvas.rect(style, new SvgCanvas.Box(from, at - half, to - from, 2 * half), "");
+        canvas.rect(style, new Box(from, at - half, to - from, 2 * half), "");
         canvas.text(font, "middle", (from + to) / 2, at + 4.5, fitting(texts, to - from));
     }
 

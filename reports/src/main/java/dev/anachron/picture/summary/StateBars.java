@@ -1,11 +1,12 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.picture.diagram.Label;
+import dev.anachron.picture.label.Box;
+import dev.anachron.picture.label.Label;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.Map;
-import dev.anachron.picture.diagram.Lettering;
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.render.TextWidth;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
@@ -31,7 +32,7 @@ final class StateBars {
 
     
     /** By party, the stretches of its lane that are covered. */
-    private final Map<Integer, List<SvgCanvas.Box>> covered = new TreeMap<>();
+    private final Map<Integer, List<Box>> covered = new TreeMap<>();
 
     /**
      * What a bar shows.
@@ -107,7 +108,7 @@ final class StateBars {
     }
 
     private void box(int party, String style, double from, double to, String title) {
-        SvgCanvas.Box box = new SvgCanvas.Box(from, lanes.of(party) - half, Math.max(1, to - from), 2 * half);
+        Box box = new Box(from, lanes.of(party) - half, Math.max(1, to - from), 2 * half);
         covered.computeIfAbsent(party, unused -> new ArrayList<>()).add(box);
         canvas.box(style, box, title);
     }

@@ -1,6 +1,7 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.picture.diagram.Lettering;
+import dev.anachron.picture.label.Box;
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.render.TextWidth;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
@@ -165,7 +166,7 @@ final class Strip {
                 wait.ok() ? "waits " + FaultLabels.span(wait.returnedNanos() - since) : "no answer";
         double half = Lettering.BOLD.width(text) / 2 + 5;
         boolean inside = to - from > 2 * half;
-        canvas.rect("wrong", new SvgCanvas.Box(from, bottom - TALL, to - from, TALL), "");
+        canvas.rect("wrong", new Box(from, bottom - TALL, to - from, TALL), "");
         double middle = inside ? (from + to) / 2 : to + half > right ? from - half : to + half;
         canvas.text(inside ? Lettering.BOLD.and("on") : Lettering.BOLD.and("w"), "middle", middle, bottom - 4.5, text);
     }

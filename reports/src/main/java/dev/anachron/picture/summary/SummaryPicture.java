@@ -1,9 +1,10 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.picture.diagram.Label;
+import dev.anachron.picture.label.Box;
+import dev.anachron.picture.label.Label;
 import java.util.TreeSet;
 import java.util.Set;
-import dev.anachron.picture.diagram.Lettering;
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.diagram.TimeSpan;
 import dev.anachron.picture.render.TextWidth;
@@ -133,7 +134,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
                 canvas,
                 strip,
                 panels,
-                new SvgCanvas.Box(left, top, format.width() - left, bottom - top));
+                new Box(left, top, format.width() - left, bottom - top));
         strip.draw();
         head(canvas, axis, top, format.narrow());
         StateBars enlarged = new StateBars(records, keyEvents, canvas, axis, lanes, format.half());
@@ -205,7 +206,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
 
     /** Connects the moments in the strip with the panels that enlarge them. */
     private static void magnify(
-            SvgCanvas canvas, Strip strip, List<Panel> panels, SvgCanvas.Box box) {
+            SvgCanvas canvas, Strip strip, List<Panel> panels, Box box) {
         double from = strip.x(panels.get(0).fromNanos()) - 2;
         double to = Math.max(from + 5, strip.x(panels.get(panels.size() - 1).toNanos()) + 2);
         double y = strip.bottom();
@@ -217,7 +218,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
                         + "H" + SvgCanvas.number(box.x()) + "v"
                         + SvgCanvas.number(-box.height()) + "z",
                 "");
-        canvas.rect("lens", new SvgCanvas.Box(from, 13, to - from, y - 13), "");
+        canvas.rect("lens", new Box(from, 13, to - from, y - 13), "");
     }
 
     private static void head(SvgCanvas canvas, BrokenTimeAxis axis, double top, boolean narrow) {

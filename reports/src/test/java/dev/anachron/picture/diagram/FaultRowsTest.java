@@ -1,5 +1,6 @@
 package dev.anachron.picture.diagram;
 
+import dev.anachron.picture.label.Lettering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;

@@ -1,5 +1,6 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.picture.label.Box;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -96,13 +97,13 @@ class LayoutTest {
                                         "b", Role.WRITE, 2, List.of(new Series.Vertex(5, 5)))),
                         List.of()),
                 540);
-        Drawing.Box plot = drawing.plot();
+        Box plot = drawing.plot();
         Drawing.Dots dots = (Drawing.Dots) drawing.inks().get(0);
         assertThat(dots.places())
                 .containsExactly(
                         new Drawing.At(plot.x(), plot.bottom()),
                         new Drawing.At(plot.right(), plot.y()));
-        Drawing.Box bar = ((Drawing.Boxes) drawing.inks().get(1)).boxes().get(0);
+        Box bar = ((Drawing.Boxes) drawing.inks().get(1)).boxes().get(0);
         assertThat(bar.bottom()).isCloseTo(plot.bottom(), within(1e-9));
         assertThat(bar.height()).isCloseTo(plot.height() / 2, within(1e-9));
         assertThat(bar.width()).isCloseTo(plot.width() / 5, within(1e-9));

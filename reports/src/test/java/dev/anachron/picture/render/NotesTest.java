@@ -1,12 +1,12 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.picture.label.Box;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series;
 import dev.anachron.picture.render.Drawing.Anchor;
 import dev.anachron.picture.render.Drawing.At;
-import dev.anachron.picture.render.Drawing.Box;
 import dev.anachron.picture.render.Drawing.Dots;
 import dev.anachron.picture.render.Drawing.Look;
 import dev.anachron.picture.render.Drawing.Stroke;

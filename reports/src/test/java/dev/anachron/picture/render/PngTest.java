@@ -84,7 +84,7 @@ class PngTest {
         BufferedImage grid = ImageIO.read(new ByteArrayInputStream(sheet.png()));
         assertThat(slide.png()).isEqualTo(Png.render(figure));
         assertThat(grid.getRGB(700, 100)).as("an empty cell").isEqualTo(0xFFFFFFFF);
-        int[] large = Pixels.of(Png.image(figure, 1920, 1080));
+        int[] large = Png.pixels(Png.image(figure, 1920, 1080));
         int[] blues = new int[480 * 270];
         for (int at = 0; at < large.length; at++) {
             blues[at / 1920 / 4 * 480 + at % 1920 / 4] += large[at] & 0xFF;

@@ -1,4 +1,4 @@
-package dev.anachron.picture.render;
+package dev.anachron.picture.label;
 
 /** The widths of letters in DejaVu Sans, which is wider than most fonts. A table gives the same layout on every machine. */
 public final class Glyphs {

@@ -1,4 +1,4 @@
-package dev.anachron.picture.diagram;
+package dev.anachron.picture.label;
 
 import java.util.List;
 
@@ -13,7 +13,7 @@ import java.util.List;
 public record Label(
         Lettering lettering, String anchor, double x, double y, List<String> wordings, Reach reach, Rest rest) {
     /** The space before the rest. */
-    static final double GAP = 8;
+    public static final double GAP = 8;
 
     /** How far a text may move, sideways and up or down, and the edges between which it stays. */
     public record Reach(double x, double y, double left, double right) {
@@ -35,8 +35,8 @@ public record Label(
         }
     }
 
-    record Rest(Lettering lettering, String words) {
-        static final Rest NONE = new Rest(Lettering.SMALL, "");
+    public record Rest(Lettering lettering, String words) {
+        public static final Rest NONE = new Rest(Lettering.SMALL, "");
     }
 
     double width(String words) {

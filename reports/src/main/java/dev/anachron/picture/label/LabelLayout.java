@@ -1,7 +1,6 @@
-package dev.anachron.picture.diagram;
+package dev.anachron.picture.label;
 
-import dev.anachron.picture.diagram.Label.Reach;
-import dev.anachron.picture.diagram.SvgCanvas.Box;
+import dev.anachron.picture.label.Label.Reach;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,7 +10,7 @@ import java.util.Optional;
  * Places the texts of a picture so that none overlaps another or leaves the picture. Those that may move least come first.
  * Each takes the nearest free place, off lines and bars if possible. A text without a place is left out.
  */
-final class LabelLayout {
+public final class LabelLayout {
     private static final double STEP_X = 8;
     private static final double STEP_Y = 4;
 
@@ -32,12 +31,12 @@ final class LabelLayout {
     private final List<Box> taken = new ArrayList<>();
 
     /** A label with the wording and the place that it got. */
-    record Placed(Label label, String words, Box box) {
-        double x() {
+    public record Placed(Label label, String words, Box box) {
+        public double x() {
             return box.x() + label.before(box.width());
         }
 
-        double y() {
+        public double y() {
             return box.y() + ASCENT * box.height();
         }
     }
@@ -59,38 +58,36 @@ final class LabelLayout {
     }
 
 
-    LabelLayout(double width, double height) {
+    public LabelLayout(double width, double height) {
         this.width = width;
         this.height = height;
     }
 
-    void add(Label label) {
+    public void add(Label label) {
         labels.add(label);
     }
 
-    void keepClear(double x, double y, double endX, double endY, boolean decisive) {
+    public void keepClear(double x, double y, double endX, double endY, boolean decisive) {
         lines.add(new Line(x, y, endX, endY, decisive ? 3 : 1));
     }
 
-    void keepClear(Box bar) {
+    public void keepClear(Box bar) {
         bars.add(bar);
     }
 
-    List<Placed> placed() {
+    public List<Placed> placed() {
         List<Placed> placed = new ArrayList<>();
         labels.stream()
                 .sorted(Comparator.comparing((Label one) -> one.reach().floats())
                         .thenComparing(one -> one.reach().x() > 0)
                         .thenComparingDouble(one -> one.reach().floats() ? -one.lettering().size() : 0))
                 .toList()
-                .forEach(label -> place(label).ifPresent(one -> {
-                    placed.add(one);
-                    taken.add(one.box());
-                }));
+                .forEach(label -> place(label).ifPresent(placed::add));
         return placed;
     }
 
-    private Optional<Placed> place(Label label) {
+    /** Places one label at once, before those that were only added. */
+    public Optional<Placed> place(Label label) {
         Reach reach = label.reach();
         int across = (int) (reach.x() / STEP_X);
         int down = (int) (reach.y() / STEP_Y);
@@ -109,6 +106,7 @@ final class LabelLayout {
                 }
             }
             if (best != null && !words.isEmpty()) {
+                taken.add(best);
                 return Optional.of(new Placed(label, words, best));
             }
         }
