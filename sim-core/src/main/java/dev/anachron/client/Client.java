@@ -286,6 +286,9 @@ public final class Client implements Node {
     }
 
     private void onNextOperation(Outbox out) {
+        if (workload != null && context.clock().nowNanos() >= workload.untilNanos()) {
+            return;
+        }
         // Drawn even if the client is busy, so that the workload does not depend on the answers.
         boolean open = settings.pace() instanceof Pace.Rate;
         if (workload != null) {

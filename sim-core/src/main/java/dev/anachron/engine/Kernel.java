@@ -1,5 +1,6 @@
 package dev.anachron.engine;
 
+import dev.anachron.workload.Values;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
@@ -56,6 +57,7 @@ import org.jspecify.annotations.Nullable;
 final class Kernel implements FaultCounters {
     private final long seed;
     private final Setup setup;
+    private final Values values = new Values();
     private final RandomStream random;
     private final EventLoop loop;
     private final Recorder recorder;
@@ -294,6 +296,9 @@ final class Kernel implements FaultCounters {
         Workload workload = plan.workload() == null
                 ? null
                 : plan.workload().factory().apply(plan.workloadSettings(), number);
+        if (workload != null) {
+            workload.share(values);
+        }
         RandomStream own = random.child("client").child(settings.id().name());
         Setup.Cluster cluster = setup.cluster();
         SimProcess process = process(settings.id());

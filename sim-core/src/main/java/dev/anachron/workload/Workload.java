@@ -1,5 +1,8 @@
 package dev.anachron.workload;
 
+import dev.anachron.base.SimTime;
+import dev.anachron.spi.Settings;
+import dev.anachron.spi.Setting;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.spi.NodeState;
@@ -11,8 +14,25 @@ import java.util.List;
  * own.
  */
 public interface Workload {
+    /** The setting for {@link #untilNanos}. */
+    Setting UNTIL = Setting.duration(
+            "until", "", "When the client stops asking, so that replicas can settle.");
+
+    /** The value of {@link #UNTIL}. */
+    static long until(Settings settings) {
+        return settings.has(UNTIL.name()) ? settings.duration(UNTIL.name()) : SimTime.NEVER;
+    }
+
     /** The next command. All random choices come from {@code random}, the client's own stream. */
     Command next(RandomStream random);
+
+    /** Receives the values that all clients of the run share, before the first command. */
+    default void share(Values values) {}
+
+    /** The time on the client's clock from which it begins no operation. */
+    default long untilNanos() {
+        return SimTime.NEVER;
+    }
 
     /** The step after the end of a command. By default there is none. */
     default Step after(Answer answer) {

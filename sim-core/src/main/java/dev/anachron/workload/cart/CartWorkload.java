@@ -1,5 +1,7 @@
 package dev.anachron.workload.cart;
 
+import dev.anachron.base.Value;
+import dev.anachron.workload.Values;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.spi.Setting;
@@ -26,7 +28,13 @@ public final class CartWorkload implements Workload {
                             "removals",
                             "20%",
                             "The share of the other operations that take an item out: the oldest that"
-                                    + " this client has put in and not yet taken out.")),
+                                    + " this client has put in and not yet taken out."),
+                    Setting.choice(
+                            "values",
+                            "by-client",
+                            List.of("by-client", "groceries"),
+                            "The items: 102, 202, 302 of client 2, or milk, eggs, bread."),
+                    UNTIL),
             false,
             CartWorkload::new);
 
@@ -38,13 +46,18 @@ public final class CartWorkload implements Workload {
     private final double readShare;
     private final double removalShare;
     private final int client;
-    private final Deque<Long> mine = new ArrayDeque<>();
+    private final Deque<Value> mine = new ArrayDeque<>();
+    private final boolean groceries;
+    private final long untilNanos;
+    private Values values = new Values();
     private long count;
 
     private CartWorkload(Settings settings, int client) {
         this.readShare = settings.share("reads");
         this.removalShare = settings.share("removals");
         this.client = client;
+        this.groceries = settings.has("values") && settings.choice("values").equals("groceries");
+        this.untilNanos = Workload.until(settings);
     }
 
     @Override
@@ -56,8 +69,19 @@ public final class CartWorkload implements Workload {
             return new Command.Remove(KEY, mine.remove());
         }
         count++;
-        long item = count * CLIENTS + client;
+        Value item = groceries ? values.nextGrocery() : Value.of(count * CLIENTS + client);
         mine.add(item);
         return new Command.Insert(KEY, item);
     }
+
+    @Override
+    public void share(Values shared) {
+        values = shared;
+    }
+
+    @Override
+    public long untilNanos() {
+        return untilNanos;
+    }
+
 }

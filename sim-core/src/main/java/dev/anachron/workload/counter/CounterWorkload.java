@@ -1,5 +1,6 @@
 package dev.anachron.workload.counter;
 
+import dev.anachron.spi.Settings;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.spi.Setting;
@@ -15,24 +16,31 @@ public final class CounterWorkload implements Workload {
             "Additions of one to a counter and reads of it.",
             List.of(
                     Setting.share("reads", "50%", "The share of reads; the rest add one."),
-                    Setting.flag("sums", "true", "Whether an addition is answered with the sum.")),
+                    Setting.flag("sums", "true", "Whether an addition is answered with the sum."),
+                    UNTIL),
             false,
-            (settings, client) -> new CounterWorkload(
-                    settings.share("reads"), !settings.has("sums") || settings.flag("sums")));
+            (settings, client) -> new CounterWorkload(settings));
 
     /** The counter's name. */
     public static final String KEY = "likes";
 
     private final double readShare;
     private final boolean sums;
+    private final long untilNanos;
 
-    private CounterWorkload(double readShare, boolean sums) {
-        this.readShare = readShare;
-        this.sums = sums;
+    private CounterWorkload(Settings settings) {
+        this.readShare = settings.share("reads");
+        this.sums = !settings.has("sums") || settings.flag("sums");
+        this.untilNanos = Workload.until(settings);
     }
 
     @Override
     public Command next(RandomStream random) {
         return random.chance(readShare) ? new Command.Read(KEY) : new Command.Add(KEY, 1, sums);
+    }
+
+    @Override
+    public long untilNanos() {
+        return untilNanos;
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.workload.register;
 
+import dev.anachron.workload.Values;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Zipf;
@@ -28,7 +29,14 @@ public final class RegisterWorkload implements Workload {
                             "skew",
                             "0",
                             "How unevenly the registers are asked for, the exponent of a Zipf"
-                                    + " distribution: 0 all alike, 0.99 mostly the first.")),
+                                    + " distribution: 0 all alike, 0.99 mostly the first."),
+                    Setting.choice(
+                            "values",
+                            "by-client",
+                            List.of("by-client", "counted"),
+                            "What is written: 102, 202, 302 by client 2, or 1, 2, 3 by all clients"
+                                    + " together."),
+                    UNTIL),
             false,
             RegisterWorkload::new);
 
@@ -46,6 +54,9 @@ public final class RegisterWorkload implements Workload {
     private final double readShare;
     private final double deleteShare;
     private final int client;
+    private final boolean counted;
+    private final long untilNanos;
+    private Values values = new Values();
     private long written;
 
     private RegisterWorkload(Settings settings, int client) {
@@ -55,6 +66,8 @@ public final class RegisterWorkload implements Workload {
         this.readShare = settings.share("reads");
         this.deleteShare = settings.share("deletes");
         this.client = client;
+        this.counted = settings.has("values") && settings.choice("values").equals("counted");
+        this.untilNanos = Workload.until(settings);
     }
 
     @Override
@@ -68,8 +81,19 @@ public final class RegisterWorkload implements Workload {
             return new Command.Delete(key);
         }
         written++;
-        return new Command.Write(key, unique());
+        return new Command.Write(key, counted ? values.nextNumber() : unique());
     }
+
+    @Override
+    public void share(Values shared) {
+        values = shared;
+    }
+
+    @Override
+    public long untilNanos() {
+        return untilNanos;
+    }
+
 
     /**
      * A unique value. Its last two digits are the client's number. Clients after the 99th share 00

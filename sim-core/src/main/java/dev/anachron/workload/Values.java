@@ -1,0 +1,27 @@
+package dev.anachron.workload;
+
+import dev.anachron.base.Value;
+import java.util.List;
+
+/** Values that a reader can follow. All clients of a run share them, so that each is used once. */
+public final class Values {
+    private static final List<String> GROCERIES = List.of(
+            "milk", "eggs", "bread", "tea", "rice", "jam", "salt", "figs", "ham", "oil", "nuts",
+            "soap", "peas", "corn", "fish", "honey", "beans", "pears", "cake", "oats", "kiwis",
+            "flour", "leeks", "tofu", "plums", "pasta", "limes", "soup", "dates", "cream");
+
+    private long numbers;
+    private int groceries;
+
+    /** 1, 2, 3, … */
+    public long nextNumber() {
+        return ++numbers;
+    }
+
+    /** {@code milk}, {@code eggs}, …, and after the last one {@code milk2}. */
+    public Value nextGrocery() {
+        int round = groceries / GROCERIES.size() + 1;
+        String name = GROCERIES.get(groceries++ % GROCERIES.size());
+        return new Value.Word(round == 1 ? name : name + round);
+    }
+}
