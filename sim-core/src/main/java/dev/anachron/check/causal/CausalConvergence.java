@@ -85,7 +85,7 @@ public final class CausalConvergence implements OrderChecker {
             Verdict verdict = weaker.decide(on);
             if (verdict.status() == Status.INVALID) {
                 return Verdict.invalid(
-                        "It demands " + weaker.name() + ", too: " + verdict.reason(),
+                        "It includes " + weaker.name() + ", which is broken: " + verdict.reason(),
                         verdict.evidence());
             }
         }

@@ -181,7 +181,7 @@ public final class CheckerRunner {
                 verdicts.put(
                         name,
                         Verdict.invalid(
-                                "It demands " + level.name() + ", too: " + broken.reason(),
+                                "It includes " + level.name() + ", which is broken: " + broken.reason(),
                                 broken.evidence()));
                 return;
             }

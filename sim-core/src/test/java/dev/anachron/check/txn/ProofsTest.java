@@ -37,7 +37,7 @@ class ProofsTest {
                     IsolationJudge.judge(history, all, IsolationJudge.BUDGET).entrySet()) {
                 Verdict verdict = entry.getValue();
                 if (verdict.status() == Status.INVALID
-                        && (all.size() == 1 || !verdict.reason().startsWith("It demands"))) {
+                        && (all.size() == 1 || !verdict.reason().startsWith("It includes"))) {
                     proofs++;
                     assertThat(judge(only(verdict, history), entry.getKey()).status())
                             .as(() -> entry.getKey() + " of\n" + SmallTransactionsTest.text(history)
