@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The author's own sentences with the values of this run. A sentence is used only if every variant
- * that it mentions was tested and met its expectations, since these are what the author assumed.
+ * The author's own sentences with the values of this run. A sentence is used only if the author
+ * vouches for the set-up of every variant that it mentions, and these were tested and met their
+ * expectations.
  */
 final class AuthorTemplates {
     private final Report report;
@@ -70,7 +71,8 @@ final class AuthorTemplates {
     }
 
     private boolean bearsOut(String variant) {
-        return ran(variant).filter(AuthorTemplates::bearsOut).isPresent();
+        return !report.scenario().told().unanswered().contains(variant)
+                && ran(variant).filter(AuthorTemplates::bearsOut).isPresent();
     }
 
     static boolean bearsOut(Judged judged) {
@@ -97,7 +99,10 @@ final class AuthorTemplates {
             return party(judged, blank.name()).map(name -> new Part(name, ""));
         }
         boolean counts = Phrases.counts(blank.name());
-        boolean counted = !blank.noun().isEmpty(); // 0 needs another sentence
+        // A count of 0 needs another sentence, unless the author expects it.
+        boolean counted = !blank.noun().isEmpty()
+                && judged.expectations().stream()
+                        .noneMatch(met -> met.expectation().subject().equals(blank.name()));
         return Findings.measured(judged, blank.name())
                 .filter(measured -> Double.isFinite(measured.value()))
                 .filter(measured -> !counted || measured.value() != 0)
@@ -108,7 +113,7 @@ final class AuthorTemplates {
 
     private static String text(Measured measured, String noun) {
         String value = VariantHeadline.value(measured, "more than ", "less than ");
-        if (noun.equals("times") && measured.value() <= 2) {
+        if (noun.equals("times") && (measured.value() == 1 || measured.value() == 2)) {
             return measured.value() == 1 ? "once" : "twice";
         }
         if (noun.isEmpty() || measured.value() != 1) {

@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import dev.anachron.scenario.Scenario;
 import dev.anachron.page.VariantView.Caption;
 import dev.anachron.page.VariantView.Parties;
 import dev.anachron.page.VariantView.Step;
@@ -29,6 +30,16 @@ final class Captions {
                 why.title().isEmpty() ? "Step by step" : why.title(),
                 why.heading(),
                 Steps.among(story, judged).stream().map(Captions::step).toList());
+    }
+
+    /** The story of a scenario, with a warning if it is about another run. */
+    static String story(Scenario scenario) {
+        String story = scenario.story().strip();
+        boolean changed = scenario.told().changed().size() == scenario.variants().size()
+                || scenario.told().changed().contains("");
+        return changed && !story.isEmpty()
+                ? "Before the set-up or the seed was changed, the story was this: " + story
+                : story;
     }
 
     private static Step step(Told told) {

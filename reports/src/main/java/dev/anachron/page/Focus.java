@@ -64,15 +64,31 @@ record Focus(
     }
 
     /** The violation of the promise that the question is about, or else another one. */
-    static Optional<Focus> of(Judged judged, Subject subject) {
+    static Optional<Focus> of(Judged judged, Subject asked) {
+        Subject subject = asked.in(judged);
         String promise = Phrases.toldBy(subject.name());
         return Findings.named(judged, promise)
                 .filter(finding -> judged.blame() == null) // the blame is about the main violation
                 .filter(finding -> finding.verdict().status() == Status.INVALID)
                 .filter(finding -> !finding.verdict().evidence().isEmpty())
                 .or(() -> counted(judged, subject))
+                .or(() -> graver(judged, subject))
                 .or(judged::mostTelling)
                 .map(finding -> of(finding, judged));
+    }
+
+    /** The violation that the variant's card warns of, unless the scenario is about another one. */
+    private static Optional<Finding> graver(Judged judged, Subject subject) {
+        boolean meant = judged.mostTelling()
+                .filter(finding -> !judged.met() || judged.expectsBroken(finding.checker()))
+                .isPresent();
+        return meant || judged.blame() != null
+                ? Optional.empty()
+                : Harm.besides(judged, subject.name())
+                        .filter(Harm::isGrave)
+                        .flatMap(harm -> Findings.named(judged, harm.promise()))
+                        .filter(finding -> finding.verdict().status() == Status.INVALID)
+                        .filter(finding -> !finding.verdict().evidence().isEmpty());
     }
 
     /**
@@ -160,7 +176,8 @@ record Focus(
 
     /** The subject of the run's picture; without a focus, a run without an error. */
     static PictureSubject plot(
-            Judged judged, @Nullable Focus focus, Why told, Subject subject, VariantHeadline mark) {
+            Judged judged, @Nullable Focus focus, Why told, Subject asked, VariantHeadline mark) {
+        Subject subject = asked.in(judged);
         if (SubjectSelector.ofWholeRun(subject)) {
             return SubjectSelector.wholeRun(judged, subject);
         }

@@ -26,7 +26,7 @@ public final class Glossary {
             term("A term is the time of one leader in Raft; terms are numbered.", "term", "terms"),
             term("An epoch is the time of one leader; epochs are numbered.", "epoch", "epochs"),
             term("A ballot is a numbered attempt to have a value chosen.", "ballot", "ballots"),
-            term("A lease is a right that ends by itself after some time.", "lease", "leases"),
+            term("A lease lets a leader or the holder of a lock act alone for a fixed time.", "lease", "leases"),
             term(
                     "A quorum is a group of nodes that is large enough to decide for all, usually a"
                             + " majority.",
@@ -124,6 +124,21 @@ public final class Glossary {
                     .ifPresent(place -> found.put(place, term.meaning()));
         }
         return List.copyOf(found.values());
+    }
+
+    /** The meanings of the terms on the variants' cards, each after the name of the first card with it. */
+    static List<String> ofCards(List<VariantRow> rows, List<String> known) {
+        List<String> told = new ArrayList<>(known);
+        List<String> sentences = new ArrayList<>();
+        for (VariantRow row : rows) {
+            for (String meaning : meanings(row.name() + " " + row.mark().text() + " " + row.brief())) {
+                if (!told.contains(meaning)) {
+                    told.add(meaning);
+                    sentences.add("For ‘" + row.name() + "’: " + meaning);
+                }
+            }
+        }
+        return sentences;
     }
 
     private static Term term(String meaning, String... spellings) {

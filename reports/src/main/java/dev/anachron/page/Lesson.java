@@ -69,7 +69,27 @@ public record Lesson(List<Question> questions) {
                 .toList();
         return own.isEmpty()
                 ? new Lesson(decisive(judged, focus, why, kept).stream().toList())
-                : new Lesson(own);
+                : new Lesson(own.stream().map(one -> before(one, own)).toList());
+    }
+
+    /** The question with its answer shown in time for the next one, which would otherwise be given away. */
+    private static Question before(Question question, List<Question> all) {
+        long next = all.stream()
+                .mapToLong(Question::stopNanos)
+                .filter(stop -> stop > question.stopNanos())
+                .min()
+                .orElse(SimTime.NEVER);
+        return next >= question.atNanos()
+                ? question
+                : new Question(
+                        question.stopNanos(),
+                        next,
+                        -1,
+                        question.ask(),
+                        question.choices(),
+                        question.right(),
+                        question.reveal(),
+                        true);
     }
 
     private static Question own(

@@ -80,16 +80,9 @@ public record PageView(
 
     /** What the other technical terms in the short descriptions of the variants mean. */
     public List<String> wordsOfVariants() {
-        List<String> known = words();
-        String text = variants.stream()
-                .map(VariantView::row)
-                .map(row -> row.name() + " " + row.mark().text() + " " + row.brief())
-                .collect(Collectors.joining(" "));
         return variants.size() == 1
                 ? List.of()
-                : Glossary.meanings(text).stream()
-                        .filter(meaning -> !known.contains(meaning))
-                        .toList();
+                : Glossary.ofCards(variants.stream().map(VariantView::row).toList(), words());
     }
 
     /** Whether a variant has the safety properties of Raft. */
@@ -161,7 +154,7 @@ public record PageView(
         return new PageView(
                 report.scenario().question(),
                 reply.text(),
-                report.scenario().story().strip(),
+                Captions.story(report.scenario()),
                 met(report),
                 promise.equals("linearizable") ? "" : promise,
                 vacuous == 0 ? "" : Texts.count(vacuous, "vacuous run"),

@@ -5,6 +5,9 @@ import java.util.Map;
 
 /** Short names of measures and promises for headings. */
 final class Phrases {
+    /** The measure of money that is gone from a bank, or has appeared in it. */
+    static final String MONEY = "missing-money";
+
     /** Errors that are counted: the name of one, of several, and the promise that they break. */
     private static final Map<String, Fault> FAULTS = Map.ofEntries(
             fault("stale-reads", "old answer", "old answers", "linearizable"),
@@ -14,6 +17,7 @@ final class Phrases {
             fault("surplus-additions", "addition too many", "additions too many", ""),
             fault("lost-items", "lost item", "lost items", ""),
             fault("returned-items", "deleted item back", "deleted items back", ""),
+            fault(MONEY, "missing from the total", "missing from the total", ""),
             fault("double-claims", "taken twice", "taken twice", ""),
             fault("empty-reads", "empty answer", "empty answers", ""),
             fault("belated-writes", "write that came late", "writes that came late", ""));
@@ -66,6 +70,7 @@ final class Phrases {
                     "constant-total",
                     "every read found the same total",
                     "a read found another total"),
+            promise("cursor-stability", "no update lost", "an update was lost"),
             promise("no-overdraft", "no account overdrawn", "an account overdrawn"),
             promise(
                     "validity",
@@ -153,7 +158,7 @@ final class Phrases {
      * itself.
      */
     static String toldBy(String subject) {
-        String promise = promiseOf(subject);
+        String promise = subject.equals(MONEY) ? "constant-total" : promiseOf(subject);
         return LOSSES.contains(subject) ? "durability" : promise.isEmpty() ? subject : promise;
     }
 

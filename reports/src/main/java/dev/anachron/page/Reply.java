@@ -1,5 +1,8 @@
 package dev.anachron.page;
 
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.scenario.Told;
+import java.util.Optional;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
@@ -54,7 +57,7 @@ public record Reply(String word, List<Part> parts, String more) {
      * The answer of the scenario's author if the run confirms it; otherwise one derived from the
      * variants' marks.
      */
-    static Reply of(Report report, Subject subject) {
+    public static Reply of(Report report, Subject subject) {
         if (report.variants().isEmpty()) {
             return new Reply("", List.of(new Part("Nothing ran.", "")), "");
         }
@@ -75,7 +78,7 @@ public record Reply(String word, List<Part> parts, String more) {
     }
 
     /** Variants with the same outcome. */
-    private record Group(VariantHeadline mark, List<String> names) {}
+    private record Group(VariantHeadline mark, String text, boolean wrong, List<String> names) {}
 
     /**
      * One sentence for each result, with the variants that had it. Variants with errors come first.
@@ -84,30 +87,68 @@ public record Reply(String word, List<Part> parts, String more) {
         Map<String, Group> groups = new LinkedHashMap<>();
         for (Judged judged : report.variants()) {
             VariantHeadline mark = VariantHeadline.of(judged, subject, report);
-            groups.computeIfAbsent(mark.brief(), brief -> new Group(mark, new ArrayList<>()))
+            String harm = harm(judged, subject, mark);
+            boolean wrong = mark.wrong() || !harm.isEmpty();
+            groups.computeIfAbsent(
+                            mark.brief() + harm,
+                            text -> new Group(mark, text, wrong, new ArrayList<>()))
                     .names()
                     .add(judged.variant().name());
         }
         List<Group> ordered = groups.values().stream()
-                .sorted(Comparator.comparing(group -> !group.mark().wrong()))
+                .sorted(Comparator.comparing(group -> !group.wrong()))
                 .toList();
         boolean counts = Phrases.counts(subject.name());
         List<Part> parts = new ArrayList<>();
         for (Group group : ordered) {
             VariantHeadline mark = group.mark();
             boolean first = parts.isEmpty();
-            boolean none = !first && counts && mark.value().equals("0");
+            boolean none = !first && counts && !group.wrong() && mark.value().equals("0");
             parts.add(new Part(first ? "" : "; ", ""));
             parts.add(new Part(
-                    first ? Texts.capital(mark.brief()) : none ? "none" : mark.brief(),
-                    mark.wrong() ? "wrong" : ""));
+                    first ? Texts.capital(group.text()) : none ? "none" : group.text(),
+                    group.wrong() ? "wrong" : ""));
             if (report.variants().size() > 1) {
                 parts.add(new Part(" in " + Texts.names(group.names()), ""));
             }
         }
         parts.add(new Part(".", ""));
         VariantHeadline written = VariantHeadline.of(report.variants().get(0), subject, report);
-        return new Reply(word(report, written), parts, "");
+        return new Reply(word(report, written), parts, more(report, subject));
+    }
+
+    /** The clause for grave harm that the mark's first words leave out; empty if there is none. */
+    private static String harm(Judged judged, Subject subject, VariantHeadline mark) {
+        Subject asked = subject.in(judged);
+        Optional<Harm> other = subject.name().equals(Subject.OUTCOME)
+                ? Harm.of(judged).stream()
+                        .filter(harm -> harm.isLasting() && !harm.isAbout(asked.name()))
+                        .findFirst()
+                : VariantHeadline.besides(judged, asked, mark).filter(Harm::isGrave);
+        if (other.isPresent()) {
+            return (mark.wrong() ? " and " : ", but ") + VariantHeadline.words(judged, other.get());
+        }
+        boolean hidden = mark.wrong() && mark.value().equals("0") && !mark.but().isEmpty();
+        return hidden ? ", but " + mark.but() : "";
+    }
+
+    /** The evidence for an outcome that was not expected, or the reason for a missing answer of the author. */
+    private static String more(Report report, Subject subject) {
+        Told told = report.scenario().told();
+        if (!told.answer().isEmpty() && told.unanswered().contains("")) {
+            return "The author's answer is left out: it was written for another set-up or seed.";
+        }
+        if (!subject.name().equals(Subject.OUTCOME) || report.variants().size() > 1) {
+            return "";
+        }
+        Judged judged = report.variants().get(0);
+        List<Harm> all = Harm.of(judged);
+        return all.isEmpty()
+                ? TwoHolders.of(judged).map(TwoHolders::sentence).orElse("")
+                : Findings.named(judged, all.get(0).promise())
+                        .filter(finding -> finding.verdict().status() == Status.INVALID)
+                        .map(finding -> Texts.closed(finding.verdict().reason()))
+                        .orElse("");
     }
 
     /**
@@ -123,7 +164,7 @@ public record Reply(String word, List<Part> parts, String more) {
             return "";
         }
         return switch (written.style()) {
-            case "bad" -> "Yes.";
+            case "bad" -> report.scenario().told().unanswered().contains("") ? "" : "Yes.";
             case "good" -> "Not in this run.";
             default -> "";
         };

@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import dev.anachron.report.Judged;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
@@ -23,6 +24,9 @@ public record Subject(String name, String words) {
     /** The subject if each variant is meant to break a promise of its own. */
     static final String PROMISES = "promises";
 
+    /** The subject if nothing is expected: the gravest thing that happened in each run. */
+    static final String OUTCOME = "outcome";
+
     /** For some promises, the measure that counts their violations. */
     private static final Map<String, String> COUNTED = Map.of(
             "linearizable", "stale-reads",
@@ -31,14 +35,27 @@ public record Subject(String name, String words) {
 
     /**
      * The subject that the author names; otherwise the first number in the scenario's expectations;
-     * otherwise the promise that should break. It does not depend on a run, so it stays the same
+     * otherwise the promise that should break; otherwise {@link #OUTCOME}. It does not depend on a run, so it stays the same
      * when a reader changes a setting.
      */
     public static Subject of(Scenario scenario) {
         String told = scenario.told().about();
         List<List<Expectation>> expected =
                 scenario.variants().stream().map(Variant::expectations).toList();
-        String name = told.isEmpty() ? derived(expected) : told;
+        return named(told.isEmpty() ? derived(expected) : told);
+    }
+
+    /** The measure or promise that this subject means in a run. */
+    Subject in(Judged judged) {
+        return name.equals(OUTCOME)
+                ? Harm.of(judged).stream()
+                        .findFirst()
+                        .map(harm -> named(harm.subject()))
+                        .orElse(this)
+                : this;
+    }
+
+    static Subject named(String name) {
         return new Subject(name, Phrases.words(name));
     }
 
@@ -84,7 +101,7 @@ public record Subject(String name, String words) {
                 .findFirst()
                 .or(() -> expectations(variants).findFirst())
                 .map(Expectation::subject)
-                .orElse("linearizable");
+                .orElse(OUTCOME);
     }
 
     private static Stream<Expectation> expectations(List<List<Expectation>> variants) {

@@ -1,5 +1,8 @@
 package dev.anachron.page;
 
+import dev.anachron.history.Operation;
+import dev.anachron.check.measure.Outages.Outage;
+import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
@@ -22,7 +25,8 @@ import java.util.stream.Stream;
  * @param value a number with its unit; empty if nothing is counted
  * @param what the unit of the number, or the state of a promise
  * @param but its cost or another error; often empty
- * @param style {@code good}, {@code bad}, {@code plain} for a neutral number, {@code open} if
+ * @param style {@code good}, {@code bad}, {@code plain} for a neutral number, {@code warning} if
+ *     grave harm happened that the question is not about, {@code open} if
  *     nothing is decided
  */
 public record VariantHeadline(String value, String what, String but, String style) {
@@ -32,10 +36,15 @@ public record VariantHeadline(String value, String what, String but, String styl
     private static final String GOOD = "good";
     private static final String BAD = "bad";
     private static final String PLAIN = "plain";
+    private static final String WARNING = "warning";
     private static final String OPEN = "open";
 
+    /** The promises to mention if nothing went wrong, the most telling first. */
+    private static final List<String> TELLING = List.of(
+            "serializable", "mutual-exclusion", "linearizable", "agreement", "convergence", "durability", "election-safety");
+
     /** Clients notice an outage from this length on. */
-    private static final double SILENCE_MILLIS = 1000;
+    private static final long SILENCE_NANOS = SimTime.seconds(1);
 
     private static final double SLOW_MILLIS = 10;
 
@@ -72,26 +81,97 @@ public record VariantHeadline(String value, String what, String but, String styl
      * The mark of a variant. Its costs are compared with those of the other variants in the report.
      */
     public static VariantHeadline of(Judged judged, Subject subject, Report report) {
-        VariantHeadline mark = bare(judged, subject);
-        if (!mark.style().equals(GOOD)) {
-            return mark;
+        Subject asked = subject.in(judged);
+        VariantHeadline mark = bare(judged, asked);
+        Optional<Harm> harm = besides(judged, asked, mark);
+        String other = harm.map(one -> words(judged, one)).orElse("");
+        if (mark.wrong()) {
+            return other.isEmpty() ? mark : mark.but(mark.but().isEmpty() ? "also " + other : other, BAD);
+        }
+        if (harm.filter(Harm::isGrave).isPresent()) {
+            return mark.but(other, WARNING);
+        }
+        if (!mark.good()) {
+            return other.isEmpty() ? mark : mark.but(other, mark.style());
         }
         if (!judged.vacuity().isEmpty()) {
-            return new VariantHeadline(
-                    mark.value(), mark.what(), "nothing put it to the test", OPEN);
+            return mark.but(other.isEmpty() ? "nothing put it to the test" : other, OPEN);
         }
-        String but = broken(judged).orElseGet(() -> cost(judged, report));
-        return new VariantHeadline(mark.value(), mark.what(), but, GOOD);
+        String cost = cost(judged, report);
+        boolean meant = harm.filter(one -> judged.expectsBroken(one.promise())).isPresent();
+        return mark.but(
+                other.isEmpty() ? cost : cost.isEmpty() || meant ? other : other + " and " + cost,
+                GOOD);
     }
 
-    /** Another promise that the variant is meant to break. */
-    private static Optional<String> broken(Judged judged) {
-        return judged.findings().stream()
-                .filter(finding -> finding.verdict().status() == Status.INVALID)
-                .map(Finding::checker)
-                .filter(judged::expectsBroken)
+    /** The harm that a mark does not mention. Beside an error, only lasting harm is worth the room. */
+    static Optional<Harm> besides(Judged judged, Subject asked, VariantHeadline mark) {
+        return Harm.besides(judged, asked.name())
+                .filter(harm -> !mark.wrong()
+                        || (harm.isLasting()
+                                && !bare(judged, Subject.named(harm.promise())).equals(mark)));
+    }
+
+    private VariantHeadline but(String addition, String newStyle) {
+        return new VariantHeadline(value, what, addition, newStyle);
+    }
+
+    /** A harm in a few words. */
+    static String words(Judged judged, Harm harm) {
+        return bare(judged, Subject.named(harm.subject())).brief();
+    }
+
+    /** The mark of a run without expectations in which no promise broke. */
+    private static VariantHeadline unharmed(Judged judged) {
+        Optional<TwoHolders> two = TwoHolders.of(judged);
+        if (two.isPresent()) {
+            return new VariantHeadline("", two.get().brief(), "", BAD);
+        }
+        // Clients that queue for a lock are meant to wait.
+        boolean queued = judged.run().history().operations().stream()
+                .anyMatch(one -> one.ok() && one.command().locks());
+        long silence = queued ? 0 : silenceNanos(judged);
+        if (silence >= Math.min(SILENCE_NANOS, judged.run().simulatedNanos() / 2) && silence > 0) {
+            return new VariantHeadline(Texts.span(silence), "without an answer", "", PLAIN);
+        }
+        return TELLING.stream()
+                .filter(promise -> Harm.isKept(judged, promise)
+                        || Findings.status(judged, promise).equals(Optional.of(Status.UNKNOWN)))
                 .findFirst()
-                .map(Phrases::broken);
+                .map(promise -> promise(judged, promise, judged.verdict(promise).status()))
+                .orElseGet(() -> new VariantHeadline("", "no promise was broken", "", PLAIN));
+    }
+
+    private static VariantHeadline money(long missing) {
+        return missing == 0
+                ? new VariantHeadline("", "no money lost", "", GOOD)
+                : new VariantHeadline(
+                        "",
+                        "the total " + (missing > 0 ? "fell" : "rose") + " by " + Math.abs(missing),
+                        "",
+                        BAD);
+    }
+
+    /**
+     * The longest time in which a client got no answer, although it was running itself and the
+     * cluster had had time to start.
+     */
+    private static long silenceNanos(Judged judged) {
+        if (!(Findings.number(judged, "unavailable-for") > 0)) {
+            return 0;
+        }
+        long started = startedNanos(judged);
+        var stops = judged.dossier().timeline().stops();
+        return UnavailableFor.waits(judged.dossier()).entrySet().stream()
+                .flatMap(client -> client.getValue().stream()
+                        .filter(wait -> wait.fromNanos() >= started)
+                        .filter(wait -> stops.stream()
+                                .noneMatch(stop -> stop.began().node().equals(client.getKey())
+                                        && stop.fromNanos() < wait.toNanos()
+                                        && wait.fromNanos() < stop.toNanos())))
+                .mapToLong(Outage::nanos)
+                .max()
+                .orElse(0);
     }
 
     private static VariantHeadline bare(Judged judged, Subject asked) {
@@ -99,11 +179,14 @@ public record VariantHeadline(String value, String what, String but, String styl
         if (subject.equals(Subject.PROMISES)) {
             return promises(judged);
         }
+        if (subject.equals(Subject.OUTCOME)) {
+            return unharmed(judged);
+        }
         if (Phrases.counts(subject)) {
             return counted(judged, asked);
         }
         return Findings.status(judged, subject)
-                .map(status -> promise(subject, status))
+                .map(status -> promise(judged, subject, status))
                 .or(() -> Findings.measured(judged, subject).map(VariantHeadline::number))
                 .orElseGet(() -> new VariantHeadline("", "nothing to measure", "", OPEN));
     }
@@ -115,6 +198,9 @@ public record VariantHeadline(String value, String what, String but, String styl
             return new VariantHeadline("", "nothing to measure", "", OPEN);
         }
         long count = (long) value;
+        if (measure.equals(Phrases.MONEY)) {
+            return money(count);
+        }
         String promise = Phrases.promiseOf(measure);
         Status status = Findings.status(judged, promise).orElse(Status.VALID);
         String number = Long.toString(count);
@@ -134,7 +220,12 @@ public record VariantHeadline(String value, String what, String but, String styl
         };
     }
 
-    private static VariantHeadline promise(String promise, Status status) {
+    private static VariantHeadline promise(Judged judged, String promise, Status status) {
+        if (promise.equals("mutual-exclusion") && status != Status.UNKNOWN && TwoHolders.elect(judged)) {
+            return status == Status.VALID
+                    ? new VariantHeadline("", "one leader at a time", "", GOOD)
+                    : new VariantHeadline("", "two leaders at once", "", BAD);
+        }
         return switch (status) {
             case VALID -> new VariantHeadline("", Phrases.kept(promise), "", GOOD);
             case INVALID -> new VariantHeadline("", Phrases.broken(promise), "", BAD);
@@ -152,7 +243,7 @@ public record VariantHeadline(String value, String what, String but, String styl
                 .map(Finding::checker)
                 .toList();
         if (!broken.isEmpty()) {
-            return promise(broken.get(0), Status.INVALID);
+            return promise(judged, broken.get(0), Status.INVALID);
         }
         boolean all = atStake.stream().allMatch(f -> f.verdict().status() == Status.VALID);
         return all && !atStake.isEmpty()
@@ -190,9 +281,11 @@ public record VariantHeadline(String value, String what, String but, String styl
 
     /** The cost for clients, compared with the cheapest variant. */
     private static String cost(Judged judged, Report report) {
-        double silence = Findings.number(judged, "unavailable-for");
-        if (silence >= SILENCE_MILLIS && isFarMore(judged, report, "unavailable-for")) {
-            return "silent for " + Texts.span((long) (silence * SimTime.MILLI));
+        if (isFarMore(judged, report, "unavailable-for")) {
+            long silence = silenceNanos(judged);
+            if (silence >= SILENCE_NANOS) {
+                return "silent for " + Texts.span(silence);
+            }
         }
         return Stream.of("write", "read")
                 .filter(kind -> Findings.number(judged, "latency." + kind + ".p50") >= SLOW_MILLIS)
@@ -211,5 +304,15 @@ public record VariantHeadline(String value, String what, String but, String styl
                 .min()
                 .orElse(Double.NaN);
         return number.applyAsDouble(judged) >= FAR_MORE * least;
+    }
+
+    /** The time of the first answer; 0 if there is none, or if a fault may have delayed it. */
+    private static long startedNanos(Judged judged) {
+        long first = judged.run().history().operations().stream()
+                .filter(Operation::ok)
+                .mapToLong(Operation::returnedNanos)
+                .min()
+                .orElse(0);
+        return judged.run().faults().stream().anyMatch(fault -> fault.atNanos() < first) ? 0 : first;
     }
 }

@@ -55,12 +55,12 @@ public final class Steps {
 
     /** Whether there are notes, or steps of clients that react to what they are told. */
     public static boolean captioned(Judged judged) {
-        return !judged.variant().captions().isEmpty() || !judged.chronicle().isEmpty();
+        return !captions(judged).isEmpty() || !judged.chronicle().isEmpty();
     }
 
     /** All steps in order of time. Without notes there are none if the script is long or clients have workloads, too. */
     public static List<Told> of(Judged judged) {
-        List<Caption> captions = judged.variant().captions();
+        List<Caption> captions = captions(judged);
         Setup setup = judged.variant().setup();
         List<ScriptStep> script = setup.script();
         boolean whole = setup.clients().stream().allMatch(client -> client.workload() == null);
@@ -114,6 +114,11 @@ public final class Steps {
         all.addAll(story);
         all.sort(Comparator.comparingLong(Told::atNanos));
         return List.copyOf(all);
+    }
+
+    /** The author's notes; none if the run did not go as the author expected. */
+    private static List<Caption> captions(Judged judged) {
+        return judged.met() ? judged.variant().captions() : List.of();
     }
 
     /** The operation of each step, by the number of the step. */

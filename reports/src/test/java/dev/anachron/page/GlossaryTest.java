@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Words are explained once, where a reader meets them first. */
 class GlossaryTest {
     private static final String LEASE = "<dfn class=\"term\" tabindex=\"0\""
-            + " data-meaning=\"A lease is a right that ends by itself after some time.\">";
+            + " data-meaning=\"A lease lets a leader or the holder of a lock act alone for a fixed time.\">";
 
     @Test
     void theFirstOfEachTermIsExplained() {

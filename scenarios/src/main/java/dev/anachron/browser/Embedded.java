@@ -57,7 +57,8 @@ public final class Embedded {
         request.put("seed", Long.toString(seed));
         addAll(request.putArray("sets"), overrides.sets());
         addAll(request.putArray("variants"), overrides.variants());
-        request.put("yaml", ScenarioLoader.alone(source));
+        request.put(
+                "yaml", editing ? ScenarioLoader.alone(source) : ScenarioLoader.forReaders(source));
         request.set("knobs", knobs(ScenarioLoader.knobs(source, overrides)));
         request.put("editing", editing);
         if (lesson != null) {

@@ -1,5 +1,6 @@
 package dev.anachron.load;
 
+import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.section.ScenarioReader;
 import dev.anachron.load.section.ToldReader;
@@ -32,6 +33,9 @@ public final class Difference {
             "variants",
             "run",
             ScenarioReader.LENIENT,
+            ScenarioReader.BASE_STORY,
+            WrittenFor.SURVIVES,
+            WrittenFor.KEY,
             ToldReader.ANSWER,
             ToldReader.ABOUT,
             ToldReader.QUESTIONS,

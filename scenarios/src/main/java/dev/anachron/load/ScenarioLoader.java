@@ -1,5 +1,7 @@
 package dev.anachron.load;
 
+import java.util.function.UnaryOperator;
+import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.knob.DerivedKnobs;
 import dev.anachron.load.knob.Knob;
 import dev.anachron.load.knob.KnobsReader;
@@ -44,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioLoader {
     /** Keys of a variant that do not change the set-up. */
     private static final List<String> EXPLAINED_ELSEWHERE = List.of("expect", "published", "story");
+
+    private static final List<String> TEXTS = List.of(
+            ToldReader.ANSWER, ToldReader.QUESTIONS, "story", ScenarioReader.BASE_STORY, "note");
 
     private static final int LONGEST_CHANGE = 500;
 
@@ -123,6 +128,39 @@ public final class ScenarioLoader {
         return whole.equals(root) ? source.text() : TreeWriter.write(whole);
     }
 
+    /**
+     * The line with {@code written-for} that ties a scenario's text to its present set-ups.
+     *
+     * @throws InvalidScenarioException if the scenario cannot be read
+     */
+    public static String writtenFor(Source source) throws InvalidScenarioException {
+        Problems problems = new Problems();
+        Mapping root =
+                new ScenarioLoader(source, Overrides.NONE, Catalogues.standard()).parsed(problems);
+        return WrittenFor.of(new MeasuredFiles(source, problems).inline(root)).line();
+    }
+
+    /**
+     * As {@link #alone}, with the text tied to the present set-ups, for readers who will edit them.
+     *
+     * @throws InvalidScenarioException if the text or a CSV file cannot be read
+     */
+    public static String forReaders(Source source) throws InvalidScenarioException {
+        String text = alone(source);
+        Source alone = new Source(source.name(), text);
+        Mapping root = new ScenarioLoader(alone, Overrides.NONE, Catalogues.standard())
+                .parsed(new Problems());
+        // The choices of parameters would count as changes.
+        if (root.find(WrittenFor.KEY) != null || root.find(Parameters.KEY) != null || !hasText(root)) {
+            return text;
+        }
+        WrittenFor known = WrittenFor.of(root);
+        String longer = text + (text.endsWith("\n") ? "" : "\n") + known.line() + "\n";
+        Problems problems = new Problems();
+        TreeParser.parse(new Source(source.name(), longer), problems);
+        return problems.isEmpty() ? longer : TreeWriter.write(known.in(root));
+    }
+
     private List<Knob> knobs() throws InvalidScenarioException {
         Problems problems = new Problems();
         Mapping root =
@@ -174,16 +212,27 @@ public final class ScenarioLoader {
                 selected.stream().map(Plan::name).toList(),
                 catalogues);
         Told toReaders = told.read();
+        WrittenFor.check(top);
+        WrittenFor known = writtenFor(top);
 
-        Variants variants = variants(root, selected, seed, head.lenient(), problems);
+        Variants variants = variants(root, selected, head, known, problems);
         if (overrides.sets().isEmpty()) {
             knobs(root, problems);
             problems.throwIfAny();
         }
-        Scenario scenario =
-                new Scenario(name, question, story, tags, seed, variants.all, toReaders);
-        String resolved =
-                ResolvedYaml.write(ResolvedYaml.scenario(told.within(root), plans, selected));
+        Scenario scenario = new Scenario(
+                name,
+                question,
+                story,
+                tags,
+                seed,
+                variants.all,
+                toReaders.after(variants.changed, variants.unanswered));
+        Mapping kept = told.within(root);
+        // A result must not pass a changed set-up off as the author's.
+        
+        String resolved = ResolvedYaml.write(ResolvedYaml.scenario(
+                known == null || variants.changed.isEmpty() ? kept : known.in(kept), plans, selected));
         if (resolved.length() > TreeParser.LARGEST) {
             problems.add(
                     root.place(),
@@ -197,18 +246,62 @@ public final class ScenarioLoader {
         return new Loaded(scenario, resolved, variants.yamls, variants.drawnYamls, notices);
     }
 
+    /** The set-ups that the text is about; null if these are the ones that run. */
+    private @Nullable WrittenFor writtenFor(Fields top) throws InvalidScenarioException {
+        if (top.find(WrittenFor.KEY) != null) {
+            return WrittenFor.read(top);
+        }
+        if ((overrides.sets().isEmpty() && overrides.seed() == null) || !hasText(top.mapping())) {
+            return null;
+        }
+        // The choices of parameters are the author's own.
+        Problems ignored = new Problems();
+        Mapping file = parsed(ignored);
+        Parameters parameters = Parameters.of(file, ignored);
+        List<Entry> choices = new ArrayList<>();
+        for (String set : overrides.sets()) {
+            Entry change = SetOption.parse(set, ignored);
+            if (change != null && parameters.names(change)) {
+                choices.add(change);
+            }
+        }
+        return WrittenFor.of(
+                new MeasuredFiles(source, ignored).inline(parameters.chosen(file, choices)));
+    }
+
+    /** Whether an author has written anything about what happens. */
+    private static boolean hasText(Tree tree) {
+        if (tree instanceof Tree.Items list) {
+            return list.items().stream().anyMatch(ScenarioLoader::hasText);
+        }
+        return tree instanceof Mapping map
+                && map.entries().stream()
+                        .anyMatch(entry -> TEXTS.contains(entry.key())
+                                || entry.key().endsWith(".note")
+                                || hasText(entry.value()));
+    }
+
     /** The variants that were read, and the YAML of each. */
     private static final class Variants {
         final List<Variant> all = new ArrayList<>();
         final SortedMap<String, String> yamls = new TreeMap<>();
         final SortedMap<String, String> drawnYamls = new TreeMap<>();
+        final List<String> changed = new ArrayList<>();
+        final List<String> unanswered = new ArrayList<>();
     }
 
     private Variants variants(
-            Mapping root, List<Plan> selected, long seed, boolean lenient, Problems problems)
+            Mapping root,
+            List<Plan> selected,
+            ScenarioReader head,
+            @Nullable WrittenFor known,
+            Problems problems)
             throws InvalidScenarioException {
         VariantProblems found = new VariantProblems(problems, selected.size());
         Variants variants = new Variants();
+        long seed = head.seed();
+        boolean lenient = head.lenient();
+        String baseStory = head.text(ScenarioReader.BASE_STORY);
         for (Plan plan : selected) {
             Problems own = new Problems();
             Mapping tree = ResolvedYaml.variant(root, plan, own);
@@ -221,20 +314,35 @@ public final class ScenarioLoader {
             ResolvedNemesis resolved = content.resolved();
             Setup setup = content.setup();
             if (setup != null) {
+                boolean changed = false;
+                if (known != null && !known.fits(tree)) {
+                    changed = true;
+                    String name = plan.isBase() ? "" : plan.name();
+                    variants.changed.add(name);
+                    if (!known.fitsAnswer(root, tree)) {
+                        variants.unanswered.add(name);
+                    }
+                }
+                String story = plan.isBase() ? baseStory : story(plan);
                 variants.all.add(new Variant(
                         plan.name(),
-                        story(plan),
+                        changed ? "" : story,
                         changes(plan),
                         setup,
                         content.expectations(),
                         content.published(),
                         resolved.drawn(),
-                        content.captions()));
-                String yaml = ResolvedYaml.write(tree);
+                        changed ? List.of() : content.captions()));
+                UnaryOperator<Mapping> marked = changed && !content.captions().isEmpty()
+                        ? WrittenFor.NONE::in
+                        : UnaryOperator.identity();
+                String yaml = ResolvedYaml.write(marked.apply(tree));
                 variants.yamls.put(plan.name(), yaml);
                 variants.drawnYamls.put(
                         plan.name(),
-                        resolved.tree().equals(tree) ? yaml : ResolvedYaml.write(resolved.tree()));
+                        resolved.tree().equals(tree)
+                                ? yaml
+                                : ResolvedYaml.write(marked.apply(resolved.tree())));
             }
         }
         found.throwIfAny();

@@ -34,7 +34,8 @@ class ResolvedYamlTest {
         Overrides overrides = new Overrides(
                 List.of("network.loss=1%", "expect.stale-reads=> 3"), 9L, List.of("lease"));
         Loaded loaded = Fakes.load(Fakes.contract(), overrides);
-        assertThat(loaded.resolvedYaml()).isEqualTo("""
+        String yaml = loaded.resolvedYaml();
+        assertThat(yaml.replaceFirst("(?m)^(written-for:).*", "$1 FINGERPRINTS")).isEqualTo("""
                         name: dethroned-leader
                         question: "Can a leader that was voted out still answer reads?"
                         story: |
@@ -66,6 +67,7 @@ class ResolvedYamlTest {
                           election-safety: holds
                           stale-reads: "> 3"
                         run: [lease]
+                        written-for: FINGERPRINTS
                         variants:
                           lease: { cluster.settings.reads: lease, expect: { linearizable: holds } }
                         """);

@@ -8,13 +8,36 @@ import java.util.List;
  * @param answer the answer to the question, in sentences with values from runs; empty to derive it
  * @param about the measure or promise that the question is about; empty to derive it
  * @param questions questions to readers about what will happen
+ * @param changed the variants with another set-up or seed than the author knew; the scenario as
+ *     written has an empty name
+ * @param unanswered those of them of which the answer may be false
  */
-public record Told(List<Sentence> answer, String about, List<Question> questions) {
+public record Told(
+        List<Sentence> answer,
+        String about,
+        List<Question> questions,
+        List<String> changed,
+        List<String> unanswered) {
     public static final Told NOTHING = new Told(List.of(), "", List.of());
 
     public Told {
         answer = List.copyOf(answer);
         questions = List.copyOf(questions);
+        changed = List.copyOf(changed);
+        unanswered = List.copyOf(unanswered);
+    }
+
+    /** The texts for a scenario as its author knew it. */
+    public Told(List<Sentence> answer, String about, List<Question> questions) {
+        this(answer, about, questions, List.of(), List.of());
+    }
+
+    /** The texts after some variants were changed, without the questions about these. */
+    public Told after(List<String> changed, List<String> unanswered) {
+        List<Question> valid = questions.stream()
+                .filter(question -> !changed.contains(question.variant()))
+                .toList();
+        return new Told(answer, about, valid, changed, unanswered);
     }
 
     /**

@@ -22,6 +22,6 @@ public final class Values {
     public Value nextGrocery() {
         int round = groceries / GROCERIES.size() + 1;
         String name = GROCERIES.get(groceries++ % GROCERIES.size());
-        return new Value.Word(round == 1 ? name : name + round);
+        return new Value.Text(round == 1 ? name : name + round);
     }
 }

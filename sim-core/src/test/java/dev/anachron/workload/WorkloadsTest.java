@@ -130,4 +130,29 @@ class WorkloadsTest {
     private static Workload username(String by) {
         return UsernameWorkload.KIND.factory().apply(Settings.of(Map.of("by", by, "work", 0L)), 2);
     }
+
+    @Test
+    void clientsShareTheValuesThatAReaderCanFollow() {
+        Values shared = new Values();
+        RandomStream random = RandomStream.root(1);
+        Map<String, ?> register = Map.of(
+                "keys", 1L, "reads", 0.0, "skew", 0.0, "deletes", 0.0, "values", "counted");
+        Map<String, ?> cart = Map.of("reads", 0.0, "removals", 0.0, "values", "groceries");
+        List<Command> commands = new ArrayList<>();
+        for (int client = 1; client <= 2; client++) {
+            for (Workload workload : List.of(
+                    RegisterWorkload.KIND.factory().apply(Settings.of(register), client),
+                    CartWorkload.KIND.factory().apply(Settings.of(cart), client))) {
+                workload.share(shared);
+                commands.add(workload.next(random));
+            }
+        }
+        assertThat(commands)
+                .containsExactly(
+                        new Command.Write("x", 1),
+                        new Command.Insert("cart", new Value.Text("milk")),
+                        new Command.Write("x", 2),
+                        new Command.Insert("cart", new Value.Text("eggs")));
+        assertThat(Stream.generate(shared::nextGrocery).limit(100)).doesNotHaveDuplicates();
+    }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.variant.Parameters;
 import dev.anachron.load.yaml.Changes;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the head of a scenario: its name, its question and its variants. */
 public final class ScenarioReader {
     public static final String LENIENT = "lenient";
+
+    /** The key for the story of the scenario as written, beside those of its variants. */
+    public static final String BASE_STORY = "base-story";
 
     /** The keys of the head, which is the same for all variants. */
     private static final List<String> HEAD = List.of(
@@ -63,9 +67,17 @@ public final class ScenarioReader {
             "expect",
             "published");
 
-    /** The keys that name and select variants. */
+    /** The keys that name, describe and select variants. */
     private static final List<String> SELECTION =
-            List.of("base", Parameters.KEY, KnobsReader.KEY, "run", "variants");
+            List.of(
+            "base",
+            BASE_STORY,
+            Parameters.KEY,
+            KnobsReader.KEY,
+            "run",
+            WrittenFor.SURVIVES,
+            WrittenFor.KEY,
+            "variants");
 
     /** All top-level keys, in the order of the resolved file. */
     public static final List<String> KEYS = concat(HEAD, SETUP, SELECTION);

@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.Nearest;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Measure;
 import dev.anachron.load.yaml.Fields;
@@ -46,6 +47,9 @@ public final class ToldReader {
     private static final Pattern BLANK = Pattern.compile("\\{([^{}]*)\\}");
     private static final Pattern CONTENT =
             Pattern.compile("\\s*(\\S+)(?:\\s+of\\s+(\\S+))?(?:\\s+(.*?))?\\s*");
+
+    private static final Pattern VARIANT_LAST =
+            Pattern.compile("(.*\\s|)(?:of|in|with|for)\\s+(\\S+)");
 
     private final Fields top;
     private final Problems problems;
@@ -183,7 +187,7 @@ public final class ToldReader {
                         Stream.of(Sentence.CLIENT, Sentence.SERVER))
                 .toList();
         if (values.contains(name)) {
-            return new Blank(name, variant, noun);
+            return blank(place, name, content.group(2) == null ? null : variant, noun);
         }
         if (content.group(2) == null && content.group(3) == null && variants.contains(name)) {
             return new Named(own(name));
@@ -192,6 +196,24 @@ public final class ToldReader {
                 Stream.concat(values.stream(), variants.stream()).toList();
         problems.unknown(place, "measure or variant", name, possible);
         return new Words("");
+    }
+
+    /** A value, whose variant may also follow the noun: {@code {stale-reads old values of lease}}. */
+    private Blank blank(Place place, String name, @Nullable String variant, String noun) {
+        Matcher after = VARIANT_LAST.matcher(noun);
+        if (variant == null && after.matches() && variants.contains(after.group(2))) {
+            return new Blank(name, own(after.group(2)), after.group(1).strip());
+        }
+        String last = noun.substring(noun.lastIndexOf(' ') + 1);
+        String meant = after.matches() ? Nearest.of(last, variants) : last;
+        if (variant == null && meant != null && variants.contains(meant)) {
+            problems.notice(
+                    place,
+                    Text.quoted(noun) + " is read as a noun, after the number of "
+                            + Text.quoted(variants.get(0)) + "; for the number of a variant, write {"
+                            + name + " of " + meant + "}");
+        }
+        return new Blank(name, variant == null ? "" : variant, noun);
     }
 
     private String variant(Place place, String name) {

@@ -32,7 +32,10 @@ public final class ResolvedYaml {
                 .without("run")
                 .without(KnobsReader.KEY)
                 .without(ToldReader.ANSWER) // the answer compares variants
-                .without(ToldReader.QUESTIONS);
+                .without(ToldReader.QUESTIONS)
+                .without(ScenarioReader.BASE_STORY)
+                .without(WrittenFor.SURVIVES)
+                .without(WrittenFor.KEY);
         if (plan.tree() != null) {
             tree = tree.with(
                     new Entry(NOWHERE, "base", new Scalar(plan.tree().place(), plan.name())));

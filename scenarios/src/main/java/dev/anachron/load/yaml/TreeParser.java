@@ -27,7 +27,7 @@ public final class TreeParser {
 
     private static final int DEEPEST = 40;
     /** Keys with text for readers, which keeps every character. */
-    private static final List<String> PROSE = List.of("question", "story", "source");
+    private static final List<String> PROSE = List.of("question", "story", "base-story", "source");
 
     private static final YAMLFactory FACTORY = YAMLFactory.builder().build();
 

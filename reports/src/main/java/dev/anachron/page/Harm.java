@@ -1,0 +1,166 @@
+package dev.anachron.page;
+
+import dev.anachron.workload.username.UsernameWorkload;
+import dev.anachron.base.Command;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Something that went wrong in a run: a broken promise, or errors that are counted.
+ *
+ * @param subject the name of the promise or measure
+ */
+record Harm(String subject) {
+    private static final String DURABILITY = "durability";
+
+    /** Harm that lasts and that clients see, the gravest first. */
+    private static final List<String> LASTING = List.of(
+            "agreement",
+            "integrity",
+            "validity",
+            "lost-writes",
+            DURABILITY,
+            "lost-updates",
+            "mutual-exclusion",
+            Phrases.MONEY,
+            "no-overdraft",
+            "double-claims",
+            "surplus-additions",
+            "lost-additions",
+            "lost-items",
+            "returned-items",
+            "convergence",
+            "read-uncommitted",
+            "cursor-stability");
+
+    /** Broken rules of the nodes, which lead to such harm sooner or later. */
+    private static final List<String> RULES = List.of(
+            "election-safety",
+            "state-machine-safety",
+            "leader-completeness",
+            "log-matching",
+            "leader-append-only",
+            "token-order",
+            "session-lifetime");
+
+    /** Wrong or missing answers. A weak model comes before those that imply it. */
+    private static final List<String> PASSING = List.of(
+            "termination",
+            "read-committed",
+            "constant-total",
+            "monotonic-atomic-view",
+            "read-atomic",
+            "transactional-causal",
+            "snapshot-isolation",
+            "serializable",
+            "strict-serializable",
+            "stale-reads",
+            "single-system-image",
+            "read-your-writes",
+            "monotonic-reads",
+            "linearizable");
+
+    private static final List<String> ORDER =
+            Stream.of(LASTING, RULES, PASSING).flatMap(List::stream).toList();
+
+    /** These are counted in the last read, which may only be out of date. */
+    private static final List<String> IN_LAST_READ =
+            List.of("lost-additions", "lost-items", "returned-items");
+
+    /** All harm of a run, the gravest first. Promises without a rank come last. */
+    static List<Harm> of(Judged judged) {
+        return Stream.concat(ORDER.stream(), judged.findings().stream().map(Finding::checker))
+                .distinct()
+                .filter(subject -> happened(judged, subject))
+                .map(Harm::new)
+                .toList();
+    }
+
+    private static boolean happened(Judged judged, String subject) {
+        if (subject.equals("cursor-stability") && Findings.number(judged, Phrases.MONEY) == 0) {
+            return false; // a transfer decided by an old balance, but the store did the sums
+        }
+        if (!Phrases.counts(subject)) {
+            return isBroken(judged, subject);
+        }
+        double count = Findings.number(judged, subject);
+        if (Double.isNaN(count) || count == 0) {
+            return false;
+        }
+        if (subject.equals("double-claims")) {
+            return claimsNames(judged);
+        }
+        if (IN_LAST_READ.contains(subject)) {
+            return !(Findings.number(judged, "stale-reads") > 0) || judged.variant().expectations().stream()
+                    .anyMatch(one -> one.subject().equals(subject))
+                    || isKept(judged, "convergence");
+        }
+        String promise = Phrases.promiseOf(subject);
+        return promise.isEmpty() || !isKept(judged, promise);
+    }
+
+    /** For other clients it means nothing that two of them wrote an object which they found empty. */
+    private static boolean claimsNames(Judged judged) {
+        return judged.variant().setup().clients().stream()
+                        .anyMatch(client -> UsernameWorkload.KIND.equals(client.workload()))
+                || judged.run().history().operations().stream()
+                        .anyMatch(one -> one.command() instanceof Command.PutIfAbsent);
+    }
+
+    private static boolean isBroken(Judged judged, String promise) {
+        return Findings.status(judged, promise).orElse(Status.VALID) == Status.INVALID;
+    }
+
+    /** Whether the promise was put to the test and held. */
+    static boolean isKept(Judged judged, String promise) {
+        return Findings.named(judged, promise)
+                .filter(one -> one.verdict().status() == Status.VALID && one.verdict().tested())
+                .isPresent();
+    }
+
+    /**
+     * The harm that a variant's card must mention besides its answer to the question: grave harm,
+     * or else the promise that it is meant to break, or else any other.
+     */
+    static Optional<Harm> besides(Judged judged, String asked) {
+        boolean counted = IN_LAST_READ.contains(asked) && Findings.number(judged, asked) > 0;
+        List<Harm> all = of(judged).stream()
+                // Lost writes would only count the same errors again.
+                .filter(harm -> !counted || !Phrases.promiseOf(harm.subject()).equals(DURABILITY))
+                .filter(harm -> !counted || !harm.subject().equals(DURABILITY))
+                .toList();
+        if (counted || all.stream().anyMatch(harm -> harm.subject().equals(asked))) {
+            return all.stream().findFirst().filter(harm -> harm.isGrave() && !harm.isAbout(asked));
+        }
+        return Stream.of(
+                        all.stream().filter(Harm::isGrave),
+                        all.stream().filter(harm -> judged.expectsBroken(harm.promise())),
+                        all.stream())
+                .flatMap(some -> some)
+                .findFirst();
+    }
+
+
+    /** Whether it is more than a wrong answer. */
+    boolean isGrave() {
+        return isLasting() || RULES.contains(subject);
+    }
+
+    boolean isLasting() {
+        return LASTING.contains(subject);
+    }
+
+    /** The promise whose violation explains it. */
+    String promise() {
+        return Phrases.toldBy(subject);
+    }
+
+    /** Whether a measure or promise names the same harm. */
+    boolean isAbout(String other) {
+        return promise().equals(Phrases.toldBy(other));
+    }
+}

@@ -1,0 +1,88 @@
+package dev.anachron.page;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
+import dev.anachron.history.Operation;
+import dev.anachron.report.Judged;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A client gets a lock or the lead while the last holder has not heard that its session ended. This
+ * breaks no promise of the service, but both may act.
+ *
+ * @param earlier the last holder's request for the lock
+ * @param later the next holder's request
+ * @param heardNanos when the last holder gave up; {@link SimTime#NEVER} if it did not
+ */
+record TwoHolders(Operation earlier, Operation later, long heardNanos) {
+    /** The lock of the workload {@code election}. */
+    private static final String ELECTION = "election";
+
+    /** The first time that this happened in a run. */
+    static Optional<TwoHolders> of(Judged judged) {
+        List<Operation> all = judged.run().history().operations();
+        List<Operation> granted = all.stream()
+                .filter(one -> one.ok() && one.command() instanceof Command.Acquire)
+                .sorted((one, other) -> Long.compare(one.returnedNanos(), other.returnedNanos()))
+                .toList();
+        for (Noted noted : judged.run().trace().events().noted(Fact.Lease.class)) {
+            if (noted.fact() instanceof Fact.Lease lease
+                    && lease.change() == Fact.Lease.Change.SESSION_ENDED) {
+                Optional<TwoHolders> found = after(lease, noted.atNanos(), granted, all);
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<TwoHolders> after(
+            Fact.Lease ended, long atNanos, List<Operation> granted, List<Operation> all) {
+        Command release = new Command.Release(ended.lock(), ended.token());
+        long heard = all.stream()
+                .filter(one -> one.client().equals(ended.client()) && one.command().equals(release))
+                .mapToLong(Operation::invokedNanos)
+                .min()
+                .orElse(SimTime.NEVER);
+        List<Operation> same = granted.stream()
+                .filter(one -> one.command().key().equals(ended.lock()))
+                .toList();
+        return same.stream()
+                .filter(one -> one.client().equals(ended.client()) && one.returnedNanos() <= atNanos)
+                .reduce((before, last) -> last)
+                .flatMap(earlier -> same.stream()
+                        .filter(one -> !one.client().equals(ended.client()))
+                        .filter(one -> one.returnedNanos() >= atNanos && one.returnedNanos() < heard)
+                        .findFirst()
+                        .map(later -> new TwoHolders(earlier, later, heard)));
+    }
+
+    /** Whether clients of the run compete for the lead and not for a lock. */
+    static boolean elect(Judged judged) {
+        return judged.run().history().operations().stream()
+                .anyMatch(one -> one.command().equals(new Command.Acquire(ELECTION)));
+    }
+
+    private boolean lead() {
+        return later.command().key().equals(ELECTION);
+    }
+
+    /** A few words for a card. */
+    String brief() {
+        return "two clients believed that they " + (lead() ? "led" : "had the lock");
+    }
+
+    /** The clients and times in a sentence. */
+    String sentence() {
+        return later.client() + (lead() ? " leads" : " has the lock") + " from "
+                + SimTime.moment(later.returnedNanos()) + "; " + earlier.client()
+                + (heardNanos == SimTime.NEVER
+                        ? " never hears"
+                        : " hears only at " + SimTime.moment(heardNanos))
+                + " that it does not.";
+    }
+}

@@ -1,0 +1,152 @@
+package dev.anachron.load.variant;
+
+import dev.anachron.load.section.ScenarioReader;
+import dev.anachron.load.section.ScenarioReader.Plan;
+import dev.anachron.load.yaml.Changes;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Place;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Entry;
+import dev.anachron.load.yaml.Tree.Items;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.load.yaml.Tree.Scalar;
+import dev.anachron.load.yaml.TreeWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The set-ups for which a scenario's author wrote its text. No program can check whether a sentence
+ * is true of another run, so the text is withheld for all other set-ups and seeds.
+ *
+ * @param fingerprints one for each variant, and another one without the paths that the answer
+ *     survives
+ */
+public record WrittenFor(List<String> fingerprints) {
+    public static final String KEY = "written-for";
+
+    /** The key for the paths whose values do not matter for the truth of the answer. */
+    public static final String SURVIVES = "answer-survives";
+
+    /** For a text that fits no set-up in its file. */
+    public static final WrittenFor NONE = new WrittenFor(List.of("none"));
+
+    private static final String SEED = "seed";
+    private static final String EXPECT = "expect";
+    private static final Place NOWHERE = Place.option("");
+
+    /** The keys that decide what happens in a run. */
+    private static final List<String> RUN = List.of(
+            SEED, "duration", "cluster", "network", "clients", "script", "faults", "nemesis");
+
+    public WrittenFor {
+        fingerprints = List.copyOf(fingerprints);
+    }
+
+    /** All variants of a scenario as they are. Mistakes in it are reported when it is loaded. */
+    public static WrittenFor of(Mapping root) {
+        Problems ignored = new Problems();
+        Fields top = Fields.of(root, "a scenario", ScenarioReader.KEYS, ignored);
+        List<String> all = new ArrayList<>();
+        for (Plan plan : new ScenarioReader(Objects.requireNonNull(top)).plans()) {
+            Mapping variant = ResolvedYaml.variant(root, plan, ignored);
+            all.add(ofRun(variant));
+            if (root.value(SURVIVES) != null) {
+                all.add(ofAnswer(root, variant));
+            }
+        }
+        return new WrittenFor(all.stream().distinct().toList());
+    }
+
+    /** The set-ups that a scenario names. */
+    public static WrittenFor read(Fields top) {
+        return new WrittenFor(List.of(top.read(KEY, String::strip, "").split(" ", -1)));
+    }
+
+    /** Reports paths of {@link #SURVIVES} that cannot be part of a run. */
+    public static void check(Fields top) {
+        for (Fields.Word path : survived(top.mapping(), top.problems())) {
+            String first = Changes.split(path.text()).get(0);
+            if (!RUN.contains(first)) {
+                top.problems().unknown(path.place(), "key", first, RUN);
+            }
+        }
+    }
+
+    /** Whether the author knew the run of this variant. */
+    public boolean fits(Mapping variant) {
+        return fingerprints.contains(ofRun(variant));
+    }
+
+    /** Whether the variant differs from one that the author knew only in paths that the answer survives. */
+    public boolean fitsAnswer(Mapping root, Mapping variant) {
+        return root.value(SURVIVES) != null && fingerprints.contains(ofAnswer(root, variant));
+    }
+
+    /** The line for a file. */
+    public String line() {
+        return KEY + ": " + text() + "  # delete this line if you rewrite the text for another set-up";
+    }
+
+    private String text() {
+        return String.join(" ", fingerprints);
+    }
+
+    /** The scenario with these set-ups in it. */
+    public Mapping in(Mapping root) {
+        return root.with(new Entry(NOWHERE, KEY, new Scalar(NOWHERE, text())));
+    }
+
+    private static String ofRun(Mapping variant) {
+        return fingerprint(variant, RUN);
+    }
+
+    /** It includes the expectations, since only they check the answer against a changed run. */
+    private static String ofAnswer(Mapping root, Mapping variant) {
+        Problems ignored = new Problems();
+        Mapping open = variant;
+        for (Fields.Word path : survived(root, ignored)) {
+            Entry any = new Entry(NOWHERE, path.text(), new Scalar(NOWHERE, "any"));
+            open = Changes.apply(open, any, ignored);
+        }
+        return fingerprint(open, Stream.concat(RUN.stream(), Stream.of(EXPECT)).toList());
+    }
+
+    private static List<Fields.Word> survived(Mapping root, Problems problems) {
+        Tree paths = root.value(SURVIVES);
+        return paths == null ? List.of() : Fields.words(paths, problems);
+    }
+
+    private static String fingerprint(Mapping variant, List<String> keys) {
+        // With the name, since a change may turn one variant into another that has other text.
+        Tree name = variant.value("base");
+        StringBuilder text = new StringBuilder(name == null ? "" : TreeWriter.flow(name));
+        for (String key : keys) {
+            Tree value = variant.value(key);
+            if (value != null) {
+                text.append(TreeWriter.flow(withoutNotes(value)));
+            } else if (key.equals(SEED)) {
+                text.append(ScenarioReader.SEED);
+            }
+            text.append('\n');
+        }
+        int hash = 0x811c9dc5; // FNV-1a
+        for (int i = 0; i < text.length(); i++) {
+            hash = (hash ^ text.charAt(i)) * 0x01000193;
+        }
+        return Integer.toString(hash >>> 1, Character.MAX_RADIX);
+    }
+
+    private static Tree withoutNotes(Tree section) {
+        return section instanceof Items list
+                ? new Items(
+                        list.place(),
+                        list.items().stream()
+                                .<Tree>map(item ->
+                                        item instanceof Mapping step ? step.without("note") : item)
+                                .toList())
+                : section;
+    }
+}
