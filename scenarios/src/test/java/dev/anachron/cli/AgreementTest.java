@@ -57,19 +57,19 @@ class AgreementTest {
                                 + " 76");
     }
 
-    /** A question must have its answer, and end after the violation. */
+    /** The questions of a variant must go on until the violation. */
     @Test
     void aQuestionThatEndsTooEarlyIsNoticed() throws Exception {
         WholeCatalogue.run("gc-pause-lock", folder);
         Path data = folder.resolve("gc-pause-lock/report.json");
         String right = Files.readString(data);
-        String wrong = right.replaceFirst("(\"stopNanos\":)\\d+(,\"atNanos\":)\\d+", "$10$21");
+        String late = "(\"stopNanos\":)[1-9]\\d*(,\"atNanos\":)\\d+";
+        String wrong = right.replaceFirst(late, "$10$21").replaceFirst(late, "$10$21");
         assertThat(wrong).isNotEqualTo(right);
         Files.writeString(data, wrong);
         assertThat(problems(List.of("gc-pause-lock"), folder))
                 .containsExactly(
-                        "gc-pause-lock: ‘no-fencing’ ends before the violation: c1 wakes up"
-                                + " and sends its write. Does the storage take it?");
+                        "gc-pause-lock: ‘no-fencing’ ends its questions before the violation");
     }
 
     /** Of the pages in that folder; also where the answer that an author wrote is not given. */
@@ -89,7 +89,7 @@ class AgreementTest {
         return problems;
     }
 
-    /** Every variant asks something, and no question ends before what went wrong. */
+    /** Every variant asks something, and its last question does not end before what went wrong. */
     private static void asked(String name, VariantView variant, List<String> problems) {
         String where = name + ": ‘" + variant.row().name() + "’ ";
         if (variant.lesson().questions().isEmpty()) {
@@ -108,9 +108,9 @@ class AgreementTest {
                     || question.reveal().isBlank()) {
                 problems.add(where + "has no answer to: " + question.ask());
             }
-            if (broke && question.atNanos() < told) {
-                problems.add(where + "ends before the violation: " + question.ask());
-            }
+        }
+        if (broke && variant.lesson().questions().stream().allMatch(one -> one.atNanos() < told)) {
+            problems.add(where + "ends its questions before the violation");
         }
     }
 

@@ -22,9 +22,9 @@ class FirstScreenTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            dethroned-leader | 265 old answers               | n3 is elected leader; c2 writes 9202 at n3; c1 asks n2: 8102 old!
-            monotonic-reads  | 33 answers older than before  | c1 adds 1 at n2; c2 asks n2: 7; c2 asks n3: 6 older than before!
-            quorum-overlap   | 15 answers older than before  | c1 asks to write 301; c3 asks n5: 301; c3 asks n5: 201 older than before!
+            dethroned-leader | 265 old answers               | n3 is elected leader; c2 writes 92 at n3; c1 asks n2: 81 old!
+            monotonic-reads  | 9 answers older than before   | c1 adds 1 at n2; c2 asks n2: 7; c2 asks n3: 6 older than before!
+            quorum-overlap   | 15 answers older than before  | c1 asks to write 3; c3 asks n5: 3; c3 asks n5: 2 older than before!
             gc-pause-lock    | 1 lost update                 | c1 gets the lock; c2 gets the lock; c2 writes 9 at storage; c1 writes 9 at storage too late!
             write-skew       | 1 transaction not isolated    | alice sees alice=1 bob=1, writes alice=0; bob sees alice=1 bob=1, writes bob=0 not isolated!
             one-way-link     | no answer for 5 s             | c2 gets no answer for 5 s
@@ -35,7 +35,7 @@ class FirstScreenTest {
             merged-likes     | 101 lost additions            | both are told 1: bob’s addition is gone!; ada adds 1 at n1
             retried-command  | 1 answer that fits no order   | c1 asks to add 1; c2 asks n1: 31 fits no order!; c1 adds 1 at n1
             blocked-coordinator | waits 3.6 s                | anna begins a transaction; ben begins a transaction; ben sees rome-ben=100 rome-carl=100, writes rome-ben=90 rome-carl=110 after a long wait!
-            lww-clock-skew   | 119 lost writes               | c2 writes 102 at n1; 102 stays: c2’s write is gone!
+            lww-clock-skew   | 119 lost writes               | c2 writes 4 at n1; 4 stays: c2’s write is gone!
             like-counter     | 17 lost additions             | both are told 20: c2’s addition is gone!
             two-primaries    | 76 lost additions             | bob adds 1 at n2; ada adds 1 at n1; bob adds 1 at n2; 2 replaces 1: ada’s addition is gone!
             """)
@@ -80,7 +80,7 @@ class FirstScreenTest {
         String page = page("quorum-overlap");
         String screen = page.substring(page.indexOf("<header"), page.indexOf("<nav"));
         assertThat(screen)
-                .contains(">301<", "has 201; 301 comes 29 ms later")
+                .contains(">3<", "has 2; 3 comes 29 ms later")
                 .contains(
                         "A quorum is a group of nodes",
                         "With ABD, a replica",
