@@ -5,6 +5,7 @@ import dev.anachron.load.nemesis.NemesisReader;
 import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Key;
+import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.variant.Parameters;
 import dev.anachron.load.yaml.Changes;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the head of a scenario: its name, its question and its variants. */
 public final class ScenarioReader {
     public static final String LENIENT = "lenient";
+
+    /** The key for the story of the scenario as written, beside those of its variants. */
+    public static final String BASE_STORY = "base-story";
 
     /** The keys of the head, which is the same for all variants. */
     private static final List<Key> HEAD = List.of(
@@ -68,12 +72,15 @@ public final class ScenarioReader {
             new Key("expect", Defined.EXPECT, "Promises that must hold or break, and bounds for measures. They decide the exit code."),
             new Key("published", Defined.PUBLISHED, "Numbers from the literature, to compare with."));
 
-    /** The keys that name and select variants. */
+    /** The keys that name, describe and select variants. */
     private static final List<Key> SELECTION = List.of(
             new Key("base", "The name of the scenario as written, beside its variants. Default: base."),
+            new Key(BASE_STORY, "What the scenario as written does, in a sentence."),
             new Key(Parameters.KEY, Syntax.mapOf(Syntax.mapOf(Syntax.mapOf(Syntax.any()))), "Choices that --set takes by name. Each choice is a map of paths and values."),
             new Key(KnobsReader.KEY, Syntax.listOf(Syntax.keys(KnobsReader.DECLARED)), "The settings that readers of the report can change."),
             new Key("run", Syntax.oneOrMore(Syntax.single()), "The variants to run. Default: all."),
+            new Key(WrittenFor.SURVIVES, Syntax.oneOrMore(Syntax.single()), "Changes after which the answer is still true."),
+            new Key(WrittenFor.KEY, "Fingerprints of the set-ups that the text is about."),
             new Key("variants", Syntax.mapOf(Defined.VARIANT), "The same scenario with changes, by name. All run with the same seed."));
 
     /** All top-level keys, in the order of the resolved file. */
