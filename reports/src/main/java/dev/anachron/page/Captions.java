@@ -1,6 +1,5 @@
 package dev.anachron.page;
 
-import dev.anachron.scenario.Scenario;
 import dev.anachron.page.VariantView.Caption;
 import dev.anachron.page.VariantView.Parties;
 import dev.anachron.page.VariantView.Step;
@@ -9,6 +8,7 @@ import dev.anachron.picture.diagram.TimeSpan;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Steps.Told;
+import dev.anachron.scenario.Scenario;
 
 import java.util.List;
 
@@ -35,8 +35,9 @@ final class Captions {
     /** The story of a scenario, with a warning if it is about another run. */
     static String story(Scenario scenario) {
         String story = scenario.story().strip();
-        boolean changed = scenario.told().changed().size() == scenario.variants().size()
-                || scenario.told().changed().contains("");
+        boolean changed =
+                scenario.told().changed().size() == scenario.variants().size()
+                        || scenario.told().changed().contains("");
         return changed && !story.isEmpty()
                 ? "Before the set-up or the seed was changed, the story was this: " + story
                 : story;

@@ -26,7 +26,10 @@ public final class Glossary {
             term("A term is the time of one leader in Raft; terms are numbered.", "term", "terms"),
             term("An epoch is the time of one leader; epochs are numbered.", "epoch", "epochs"),
             term("A ballot is a numbered attempt to have a value chosen.", "ballot", "ballots"),
-            term("A lease lets a leader or the holder of a lock act alone for a fixed time.", "lease", "leases"),
+            term(
+                    "A lease lets a leader or the holder of a lock act alone for a fixed time.",
+                    "lease",
+                    "leases"),
             term(
                     "A quorum is a group of nodes that is large enough to decide for all, usually a"
                             + " majority.",
@@ -131,7 +134,8 @@ public final class Glossary {
         List<String> told = new ArrayList<>(known);
         List<String> sentences = new ArrayList<>();
         for (VariantRow row : rows) {
-            for (String meaning : meanings(row.name() + " " + row.mark().text() + " " + row.brief())) {
+            for (String meaning :
+                    meanings(row.name() + " " + row.mark().text() + " " + row.brief())) {
                 if (!told.contains(meaning)) {
                     told.add(meaning);
                     sentences.add("For ‘" + row.name() + "’: " + meaning);

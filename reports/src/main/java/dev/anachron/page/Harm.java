@@ -1,10 +1,11 @@
 package dev.anachron.page;
 
-import dev.anachron.workload.username.UsernameWorkload;
 import dev.anachron.base.Command;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.workload.username.UsernameWorkload;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -95,8 +96,9 @@ record Harm(String subject) {
             return claimsNames(judged);
         }
         if (IN_LAST_READ.contains(subject)) {
-            return !(Findings.number(judged, "stale-reads") > 0) || judged.variant().expectations().stream()
-                    .anyMatch(one -> one.subject().equals(subject))
+            return !(Findings.number(judged, "stale-reads") > 0)
+                    || judged.variant().expectations().stream()
+                            .anyMatch(one -> one.subject().equals(subject))
                     || isKept(judged, "convergence");
         }
         String promise = Phrases.promiseOf(subject);
@@ -118,7 +120,8 @@ record Harm(String subject) {
     /** Whether the promise was put to the test and held. */
     static boolean isKept(Judged judged, String promise) {
         return Findings.named(judged, promise)
-                .filter(one -> one.verdict().status() == Status.VALID && one.verdict().tested())
+                .filter(one ->
+                        one.verdict().status() == Status.VALID && one.verdict().tested())
                 .isPresent();
     }
 
@@ -143,7 +146,6 @@ record Harm(String subject) {
                 .flatMap(some -> some)
                 .findFirst();
     }
-
 
     /** Whether it is more than a wrong answer. */
     boolean isGrave() {

@@ -1,12 +1,11 @@
 package dev.anachron.page;
 
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.scenario.Told;
-import java.util.Optional;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Sentence;
+import dev.anachron.scenario.Told;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**

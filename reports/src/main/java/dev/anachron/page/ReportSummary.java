@@ -1,12 +1,13 @@
 package dev.anachron.page;
 
-import java.util.stream.Stream;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
+
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The texts of a page's first screen, for a terminal. Unlike a {@link PageView}, they need no pictures. */
 public final class ReportSummary {

@@ -1,17 +1,17 @@
 package dev.anachron.page;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.render.Png;
 
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

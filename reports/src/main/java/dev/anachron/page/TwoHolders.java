@@ -6,6 +6,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -44,7 +45,8 @@ record TwoHolders(Operation earlier, Operation later, long heardNanos) {
             Fact.Lease ended, long atNanos, List<Operation> granted, List<Operation> all) {
         Command release = new Command.Release(ended.lock(), ended.token());
         long heard = all.stream()
-                .filter(one -> one.client().equals(ended.client()) && one.command().equals(release))
+                .filter(one ->
+                        one.client().equals(ended.client()) && one.command().equals(release))
                 .mapToLong(Operation::invokedNanos)
                 .min()
                 .orElse(SimTime.NEVER);
@@ -52,11 +54,13 @@ record TwoHolders(Operation earlier, Operation later, long heardNanos) {
                 .filter(one -> one.command().key().equals(ended.lock()))
                 .toList();
         return same.stream()
-                .filter(one -> one.client().equals(ended.client()) && one.returnedNanos() <= atNanos)
+                .filter(one ->
+                        one.client().equals(ended.client()) && one.returnedNanos() <= atNanos)
                 .reduce((before, last) -> last)
                 .flatMap(earlier -> same.stream()
                         .filter(one -> !one.client().equals(ended.client()))
-                        .filter(one -> one.returnedNanos() >= atNanos && one.returnedNanos() < heard)
+                        .filter(one ->
+                                one.returnedNanos() >= atNanos && one.returnedNanos() < heard)
                         .findFirst()
                         .map(later -> new TwoHolders(earlier, later, heard)));
     }

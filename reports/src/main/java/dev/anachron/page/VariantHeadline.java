@@ -1,11 +1,11 @@
 package dev.anachron.page;
 
-import dev.anachron.history.Operation;
-import dev.anachron.check.measure.Outages.Outage;
-import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.Outages.Outage;
+import dev.anachron.check.measure.UnavailableFor;
+import dev.anachron.history.Operation;
 import dev.anachron.picture.summary.PictureSubject.Kind;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
@@ -41,7 +41,13 @@ public record VariantHeadline(String value, String what, String but, String styl
 
     /** The promises to mention if nothing went wrong, the most telling first. */
     private static final List<String> TELLING = List.of(
-            "serializable", "mutual-exclusion", "linearizable", "agreement", "convergence", "durability", "election-safety");
+            "serializable",
+            "mutual-exclusion",
+            "linearizable",
+            "agreement",
+            "convergence",
+            "durability",
+            "election-safety");
 
     /** Clients notice an outage from this length on. */
     private static final long SILENCE_NANOS = SimTime.seconds(1);
@@ -86,7 +92,9 @@ public record VariantHeadline(String value, String what, String but, String styl
         Optional<Harm> harm = besides(judged, asked, mark);
         String other = harm.map(one -> words(judged, one)).orElse("");
         if (mark.wrong()) {
-            return other.isEmpty() ? mark : mark.but(mark.but().isEmpty() ? "also " + other : other, BAD);
+            return other.isEmpty()
+                    ? mark
+                    : mark.but(mark.but().isEmpty() ? "also " + other : other, BAD);
         }
         if (harm.filter(Harm::isGrave).isPresent()) {
             return mark.but(other, WARNING);
@@ -221,7 +229,9 @@ public record VariantHeadline(String value, String what, String but, String styl
     }
 
     private static VariantHeadline promise(Judged judged, String promise, Status status) {
-        if (promise.equals("mutual-exclusion") && status != Status.UNKNOWN && TwoHolders.elect(judged)) {
+        if (promise.equals("mutual-exclusion")
+                && status != Status.UNKNOWN
+                && TwoHolders.elect(judged)) {
             return status == Status.VALID
                     ? new VariantHeadline("", "one leader at a time", "", GOOD)
                     : new VariantHeadline("", "two leaders at once", "", BAD);
@@ -313,6 +323,8 @@ public record VariantHeadline(String value, String what, String but, String styl
                 .mapToLong(Operation::returnedNanos)
                 .min()
                 .orElse(0);
-        return judged.run().faults().stream().anyMatch(fault -> fault.atNanos() < first) ? 0 : first;
+        return judged.run().faults().stream().anyMatch(fault -> fault.atNanos() < first)
+                ? 0
+                : first;
     }
 }

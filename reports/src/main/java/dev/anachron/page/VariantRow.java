@@ -57,7 +57,9 @@ public record VariantRow(
         if (!story.isEmpty()) {
             return story;
         }
-        return changes.isEmpty() ? "The set-up without the changes of any variant." : "With " + String.join(", ", changes) + ".";
+        return changes.isEmpty()
+                ? "The set-up without the changes of any variant."
+                : "With " + String.join(", ", changes) + ".";
     }
 
     /** The first sentences of the story. */

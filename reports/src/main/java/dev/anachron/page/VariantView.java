@@ -1,7 +1,5 @@
 package dev.anachron.page;
 
-import dev.anachron.picture.summary.PictureSubject;
-import dev.anachron.picture.summary.PictureCause;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict.Evidence;
@@ -17,6 +15,8 @@ import dev.anachron.picture.diagram.OperationTimeline;
 import dev.anachron.picture.diagram.TimeSpan;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.summary.PictureCause;
+import dev.anachron.picture.summary.PictureSubject;
 import dev.anachron.picture.summary.SummaryPicture;
 import dev.anachron.player.Film;
 import dev.anachron.player.FilmRecorder;
@@ -182,7 +182,8 @@ public record VariantView(
     /** The charts that open on request. */
     public List<Picture> foldedCharts() {
         return charts.stream()
-                .filter(chart -> chart.section() == Chart.Section.MORE || chart.section() == Chart.Section.CLOCKS)
+                .filter(chart -> chart.section() == Chart.Section.MORE
+                        || chart.section() == Chart.Section.CLOCKS)
                 .filter(chart -> chart.hasMarks() && !OPEN_CHARTS.contains(chart.name()))
                 .toList();
     }
@@ -257,7 +258,9 @@ public record VariantView(
                 SummaryPicture.of(
                         recording,
                         plot,
-                        focus == null ? PictureCause.NONE : PictureCause.of(judged, focus.finding(), plot),
+                        focus == null
+                                ? PictureCause.NONE
+                                : PictureCause.of(judged, focus.finding(), plot),
                         mark.wrong()),
                 Lesson.of(
                         judged,

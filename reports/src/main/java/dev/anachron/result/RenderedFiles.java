@@ -86,7 +86,8 @@ public final class RenderedFiles {
         List<Picture> chosen = pictures.stream()
                 .filter(picture -> rendering.has(picture.name()))
                 .toList();
-        List<ContactSheet.Slide> slides = sheet.add(chosen.stream().map(Picture::figure).toList());
+        List<ContactSheet.Slide> slides =
+                sheet.add(chosen.stream().map(Picture::figure).toList());
         for (int i = 0; i < chosen.size(); i++) {
             add(folder, chosen.get(i), slides.get(i));
         }
@@ -95,8 +96,7 @@ public final class RenderedFiles {
     private void add(String folder, Picture picture, ContactSheet.Slide slide) {
         Figure figure = picture.figure();
         files.put(
-                path(folder, picture.name(), "png"),
-                Content.later(() -> Content.of(slide.png())));
+                path(folder, picture.name(), "png"), Content.later(() -> Content.of(slide.png())));
         if (rendering.svg()) {
             files.put(
                     path(folder, picture.name(), "svg"),
@@ -121,9 +121,7 @@ public final class RenderedFiles {
     /** Adds a sheet with all pictures. */
     private void addSheet() {
         if (sheet.size() > 1) {
-            files.put(
-                    path("", SHEET, "png"),
-                    Content.later(() -> Content.of(sheet.png())));
+            files.put(path("", SHEET, "png"), Content.later(() -> Content.of(sheet.png())));
         }
     }
 

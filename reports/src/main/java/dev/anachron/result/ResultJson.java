@@ -1,7 +1,5 @@
 package dev.anachron.result;
 
-import dev.anachron.picture.chart.latency.Latencies;
-import dev.anachron.picture.chart.Quantiles;
 import dev.anachron.base.Digits;
 import dev.anachron.check.Verdict;
 import dev.anachron.codec.json.JsonArray;
@@ -12,6 +10,8 @@ import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
 import dev.anachron.page.Subject;
 import dev.anachron.page.VariantHeadline;
+import dev.anachron.picture.chart.Quantiles;
+import dev.anachron.picture.chart.latency.Latencies;
 import dev.anachron.report.Blame;
 import dev.anachron.report.BlameText;
 import dev.anachron.report.FaultEffects;

@@ -24,7 +24,14 @@ class SiteViewTest {
         Entry many = card(Stream.generate(() -> run).limit(9).toArray(Judged[]::new));
         assertThat(many.shown()).hasSize(5);
         SiteView site = new SiteView(
-                "0.1.0", SiteView.INDEX, SiteView.INDEX, "", List.of(), List.of(), List.of(), SiteView.families(List.of(many)));
+                "0.1.0",
+                SiteView.INDEX,
+                SiteView.INDEX,
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
+                SiteView.families(List.of(many)));
         assertThat(ReportPage.html(site, "")).contains("<a href=\"sample.html\">and 4 more</a>");
         assertThat(card(run, run, run, run, run, run).shown()).hasSize(6);
     }

@@ -1,18 +1,18 @@
 package dev.anachron.browser;
 
-import dev.anachron.load.course.AllowedSetting;
-import dev.anachron.scenario.Setup;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.course.AllowedSetting;
 import dev.anachron.load.course.Exercise;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.Syllabus.Question;
 import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.load.knob.Knob;
+import dev.anachron.scenario.Setup;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,11 @@ public final class Embedded {
         request.set("knobs", knobs(ScenarioLoader.knobs(source, overrides)));
         request.put("editing", editing);
         if (lesson != null) {
-            Setup setup = ScenarioLoader.load(source, overrides).scenario().variants().get(0).setup();
+            Setup setup = ScenarioLoader.load(source, overrides)
+                    .scenario()
+                    .variants()
+                    .get(0)
+                    .setup();
             request.set("exercises", exercises(lesson.exercises(), setup));
             request.set("questions", questions(lesson));
         }

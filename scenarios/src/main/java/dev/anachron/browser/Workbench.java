@@ -1,6 +1,5 @@
 package dev.anachron.browser;
 
-import dev.anachron.run.course.Goal;
 import dev.anachron.cli.Shell;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
@@ -22,6 +21,7 @@ import dev.anachron.report.Report;
 import dev.anachron.result.ResultJson;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
+import dev.anachron.run.course.Goal;
 import dev.anachron.run.course.Solution;
 
 import java.util.List;

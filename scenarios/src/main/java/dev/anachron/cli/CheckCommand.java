@@ -204,7 +204,8 @@ final class CheckCommand implements Callable<Integer> {
         List<Finding> findings = read.workload() == Workload.BANK
                 ? TransactionJudgement.ofBank(read.transactions(), asked)
                 : TransactionJudgement.of(read.transactions(), asked, budget);
-        List<Finding> deciding = TransactionJudgement.deciding(read.transactions(), findings, asked);
+        List<Finding> deciding =
+                TransactionJudgement.deciding(read.transactions(), findings, asked);
         if (json) {
             terminal.out()
                     .print(HistoryJson.text(

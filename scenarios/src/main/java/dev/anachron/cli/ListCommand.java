@@ -1,21 +1,21 @@
 package dev.anachron.cli;
 
-import picocli.CommandLine.Parameters;
-import dev.anachron.run.course.Courses;
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.library.Search;
-import java.util.ArrayList;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.library.Library;
+import dev.anachron.library.Search;
 import dev.anachron.load.Heading;
+import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Nearest;
+import dev.anachron.run.course.Courses;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code anachron list}: lists the catalogue. */
@@ -88,7 +88,8 @@ final class ListCommand implements Callable<Integer> {
         for (Heading scenario : found) {
             rows.add(List.of(terminal.bold(scenario.name()), scenario.question()));
             if (withTags) {
-                rows.add(List.of("", terminal.faint("[" + String.join(", ", scenario.tags()) + "]")));
+                rows.add(List.of(
+                        "", terminal.faint("[" + String.join(", ", scenario.tags()) + "]")));
             }
         }
         Layout.wrapping(terminal).table(rows);
@@ -99,7 +100,8 @@ final class ListCommand implements Callable<Integer> {
             throws InvalidScenarioException {
         Layout layout = Layout.wrapping(terminal);
         layout.line("");
-        layout.line(names.size() + " scenarios. Search them with words, for example: anachron list lease");
+        layout.line(names.size()
+                + " scenarios. Search them with words, for example: anachron list lease");
         layout.line("Start with the first lessons of the course:");
         Courses.shipped(names).lessons().stream()
                 .limit(FIRST_LESSONS)

@@ -1,8 +1,7 @@
 package dev.anachron.cli;
 
-import dev.anachron.load.section.ScenarioSchema;
 import dev.anachron.load.Nearest;
-import java.util.List;
+import dev.anachron.load.section.ScenarioSchema;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.result.CannotWriteException;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -23,8 +23,9 @@ import picocli.CommandLine.Spec;
 /** {@code anachron new}: writes a small scenario or protocol as a starting point for one's own. */
 @Command(
         name = "new",
-        description = "Writes a scenario with a schema for editors, or a protocol with a scenario and"
-                + " a test, as a starting point.")
+        description =
+                "Writes a scenario with a schema for editors, or a protocol with a scenario and"
+                        + " a test, as a starting point.")
 final class NewCommand implements Callable<Integer> {
     private static final String PROTOCOL = "protocol";
     private static final String SCENARIO = "scenario";
@@ -35,10 +36,7 @@ final class NewCommand implements Callable<Integer> {
     private static final String TEMPLATE = "Template";
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z][a-z0-9]*)*");
 
-    @Parameters(
-            index = "0",
-            paramLabel = "KIND",
-            description = "scenario or protocol.")
+    @Parameters(index = "0", paramLabel = "KIND", description = "scenario or protocol.")
     String kind;
 
     @Parameters(
@@ -66,9 +64,8 @@ final class NewCommand implements Callable<Integer> {
         }
         name = name.isEmpty() ? "my-" + kind : name;
         if (!NAME.matcher(name).matches()) {
-            throw usage(
-                    "'" + name + "' is no name of a " + kind + "; expected small letters, digits and"
-                            + " dashes, for example my-store");
+            throw usage("'" + name + "' is no name of a " + kind
+                    + "; expected small letters, digits and" + " dashes, for example my-store");
         }
         if (kind.equals(SCENARIO)) {
             scenario();

@@ -1,16 +1,16 @@
 package dev.anachron.cli;
 
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.Model.CommandSpec;
 import dev.anachron.library.Library;
-import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
  * Creates the man page and the completion for Bash from the commands' own help. The build puts them
@@ -45,7 +45,9 @@ final class ShellFiles {
         // picocli switches off Bash's own completion of files, which is needed if no name fits.
         String candidates = "\"${" + SCENARIO + "_pos_param_args[@]}\" )";
         return AutoComplete.bash("anachron", all)
-                .replace(candidates, candidates + "; type compopt &>/dev/null && compopt -o default");
+                .replace(
+                        candidates,
+                        candidates + "; type compopt &>/dev/null && compopt -o default");
     }
 
     static String manPage(CommandLine all) {

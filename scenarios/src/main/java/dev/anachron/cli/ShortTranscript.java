@@ -9,6 +9,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.report.Steps;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,8 @@ final class ShortTranscript {
     /** Prints everything except the answer. */
     void print() {
         String main = summary.mainVariant().variant().name();
-        report.variants().forEach(judged -> variant(judged, judged.variant().name().equals(main)));
+        report.variants()
+                .forEach(judged -> variant(judged, judged.variant().name().equals(main)));
         layout.line("");
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(

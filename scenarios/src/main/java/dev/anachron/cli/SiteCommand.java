@@ -1,6 +1,5 @@
 package dev.anachron.cli;
 
-import dev.anachron.run.course.SiteMap;
 import dev.anachron.browser.Embedded;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
@@ -21,6 +20,7 @@ import dev.anachron.run.course.Courses;
 import dev.anachron.run.course.Courses.Practice;
 import dev.anachron.run.course.Playground;
 import dev.anachron.run.course.Site;
+import dev.anachron.run.course.SiteMap;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

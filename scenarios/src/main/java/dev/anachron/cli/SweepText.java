@@ -1,14 +1,7 @@
 package dev.anachron.cli;
 
-import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.lattice.Lattice;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.Comparator;
-import java.util.ArrayList;
+import dev.anachron.check.txn.Isolation;
 import dev.anachron.page.SweepView;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
@@ -16,8 +9,15 @@ import dev.anachron.sweep.Tally.Came;
 import dev.anachron.sweep.Tally.Seeds;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints the results of a sweep. */
 final class SweepText {
@@ -75,7 +75,8 @@ final class SweepText {
         Set<String> promises = new TreeSet<>(tally.violated().keySet());
         promises.addAll(tally.undecided().keySet());
         Map<Frequency, List<String>> alike = promises.stream()
-                .sorted(Comparator.comparingLong(promise -> -tally.violated(promise).count()))
+                .sorted(Comparator.comparingLong(
+                        promise -> -tally.violated(promise).count()))
                 .collect(Collectors.groupingBy(
                         promise -> Frequency.of(tally, promise),
                         LinkedHashMap::new,

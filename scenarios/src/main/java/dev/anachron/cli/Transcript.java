@@ -1,6 +1,5 @@
 package dev.anachron.cli;
 
-import dev.anachron.page.ReportSummary.Story;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -10,6 +9,7 @@ import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
+import dev.anachron.page.ReportSummary.Story;
 import dev.anachron.report.BlameText;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
@@ -88,7 +88,6 @@ final class Transcript {
         field("trace", judged.run().trace().hash());
         reasons(judged);
     }
-
 
     /** The warnings about a run, and the results of {@code --blame} and {@code --odds}. */
     List<Field> remarks(Judged judged) {
@@ -239,8 +238,8 @@ final class Transcript {
         long done = history.count(Outcome.OK);
         String few = done == 0 ? "none" : "only " + done;
         return 5 * done < all
-                ? Optional.of(
-                        new Field("operations", terminal.doubtful(few + " of " + all + " succeeded")))
+                ? Optional.of(new Field(
+                        "operations", terminal.doubtful(few + " of " + all + " succeeded")))
                 : Optional.empty();
     }
 
@@ -296,7 +295,9 @@ final class Transcript {
 
     /** Prints one violation with its story and the author's notes. */
     void story(Judged judged, Story story) {
-        layout.line("  ", story.finding().checker() + ": " + story.finding().verdict().reason());
+        layout.line(
+                "  ",
+                story.finding().checker() + ": " + story.finding().verdict().reason());
         steps(Steps.among(told(story.steps()), judged));
     }
 
@@ -311,7 +312,8 @@ final class Transcript {
     }
 
     private void steps(List<Told> steps) {
-        steps.forEach(step -> layout.line("    " + SimTime.moment(step.atNanos()) + "  ", step.text()));
+        steps.forEach(
+                step -> layout.line("    " + SimTime.moment(step.atNanos()) + "  ", step.text()));
     }
 
     private void expectations(Judged judged) {

@@ -1,8 +1,7 @@
 package dev.anachron.cli;
 
-import static dev.anachron.cli.Layout.padded;
-import dev.anachron.run.HistoryJudgement;
 import static dev.anachron.check.register.ReadsOfRegisters.notJudged;
+import static dev.anachron.cli.Layout.padded;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
@@ -22,6 +21,7 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.HistoryJudgement;
 import dev.anachron.run.Judgement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -311,7 +311,6 @@ final class VerdictText {
         int line = lines.applyAsInt(piece.operation());
         return line > 0 ? "line " + line : levels == Isolation.MAP ? "no line" : "at first";
     }
-
 
     private void line(String text) {
         terminal.out().println(text);

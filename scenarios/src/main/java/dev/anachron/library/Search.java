@@ -1,6 +1,7 @@
 package dev.anachron.library;
 
 import dev.anachron.load.Heading;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -32,7 +33,8 @@ public final class Search {
     }
 
     private static String title(Heading scenario) {
-        return scenario.name() + " " + scenario.question() + " " + String.join(" ", scenario.tags());
+        return scenario.name() + " " + scenario.question() + " "
+                + String.join(" ", scenario.tags());
     }
 
     private static List<String> words(String text) {

@@ -1,9 +1,9 @@
 package dev.anachron.load;
 
-import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.section.ScenarioReader;
 import dev.anachron.load.section.ToldReader;
+import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;

@@ -1,7 +1,5 @@
 package dev.anachron.load;
 
-import java.util.function.UnaryOperator;
-import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.knob.DerivedKnobs;
 import dev.anachron.load.knob.Knob;
 import dev.anachron.load.knob.KnobsReader;
@@ -18,6 +16,7 @@ import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.variant.SetOption;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.variant.VariantProblems;
+import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Place;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +98,8 @@ public final class ScenarioLoader {
                 new ScenarioLoader(source, Overrides.NONE, Catalogues.standard()).parsed(problems);
         Fields top = Fields.of(root, "a scenario", ScenarioReader.KEYS, problems);
         ScenarioReader head = new ScenarioReader(Objects.requireNonNull(top));
-        Heading heading = new Heading(head.name(), head.text("question"), head.text("story"), head.tags());
+        Heading heading =
+                new Heading(head.name(), head.text("question"), head.text("story"), head.tags());
         problems.throwIfAny();
         return heading;
     }
@@ -151,7 +152,9 @@ public final class ScenarioLoader {
         Mapping root = new ScenarioLoader(alone, Overrides.NONE, Catalogues.standard())
                 .parsed(new Problems());
         // The choices of parameters would count as changes.
-        if (root.find(WrittenFor.KEY) != null || root.find(Parameters.KEY) != null || !hasText(root)) {
+        if (root.find(WrittenFor.KEY) != null
+                || root.find(Parameters.KEY) != null
+                || !hasText(root)) {
             return text;
         }
         WrittenFor known = WrittenFor.of(root);
@@ -230,9 +233,11 @@ public final class ScenarioLoader {
                 toReaders.after(variants.changed, variants.unanswered));
         Mapping kept = told.within(root);
         // A result must not pass a changed set-up off as the author's.
-        
+
         String resolved = ResolvedYaml.write(ResolvedYaml.scenario(
-                known == null || variants.changed.isEmpty() ? kept : known.in(kept), plans, selected));
+                known == null || variants.changed.isEmpty() ? kept : known.in(kept),
+                plans,
+                selected));
         if (resolved.length() > TreeParser.LARGEST) {
             problems.add(
                     root.place(),

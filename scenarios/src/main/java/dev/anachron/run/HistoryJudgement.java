@@ -93,7 +93,6 @@ public final class HistoryJudgement {
                 : new Finding(kept.name(), kept.promise(), kept.check(Dossier.of(history)));
     }
 
-
     /**
      * The findings of the requested models. If none was requested, that of a store that only converges if there is one,
      * otherwise that of {@link #USUAL}.

@@ -64,7 +64,8 @@ class StoryCasesTest {
         String told = ran(
                         "run",
                         "outage-sleeping-voter",
-                        "--details", "--no-report",
+                        "--details",
+                        "--no-report",
                         "--set",
                         "faults.3={ at: 1100ms, crash: n1 }")
                 .out();
@@ -87,7 +88,8 @@ class StoryCasesTest {
 
     @Test
     void aStepIsToldOnce() {
-        assertThat(ran("run", "discovery", "--details", "--no-report").out()).containsOnlyOnce("s1 paused.");
+        assertThat(ran("run", "discovery", "--details", "--no-report").out())
+                .containsOnlyOnce("s1 paused.");
     }
 
     @Test

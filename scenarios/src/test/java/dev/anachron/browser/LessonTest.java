@@ -1,15 +1,15 @@
 package dev.anachron.browser;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The questions that a page derives for a variant about which its author asks nothing. */
 @ExtendWith(Screens.class)
@@ -98,7 +98,9 @@ class LessonTest {
     void everyQuestionIsOpenWhenItIsAsked(String scenario, String variant, Screen screen) {
         Path report = screen.pages().made(scenario, "--variant", variant);
         try (Opened opened = screen.open(report).ready()) {
-            opened.page().evaluate("document.querySelectorAll('[data-own=true]').forEach(one => one.remove())");
+            opened.page()
+                    .evaluate(
+                            "document.querySelectorAll('[data-own=true]').forEach(one => one.remove())");
             assertThat(opened.page().evaluate(OPEN_QUESTIONS)).isEqualTo("");
         }
     }

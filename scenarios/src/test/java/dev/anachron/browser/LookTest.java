@@ -1,12 +1,12 @@
 package dev.anachron.browser;
 
-import com.microsoft.playwright.options.BoundingBox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
 import java.nio.file.Path;
@@ -70,9 +70,11 @@ class LookTest {
 
     @Test
     void aPageHasSixScreensAndThePictureIsInSightOfItsKnobs(Screen screen) {
-        try (Opened opened = screen.running(screen.pages().made("dethroned-leader"), "").ready()) {
+        try (Opened opened =
+                screen.running(screen.pages().made("dethroned-leader"), "").ready()) {
             opened.page().setViewportSize(1366, 768);
-            opened.until("document.documentElement.dataset.unrolled === 'true' && !!document.querySelector('.knob')");
+            opened.until(
+                    "document.documentElement.dataset.unrolled === 'true' && !!document.querySelector('.knob')");
             BoundingBox picture = opened.page().locator(".answer .glance").boundingBox();
             BoundingBox knobs = opened.page().locator(".knobs").boundingBox();
 
@@ -96,7 +98,8 @@ class LookTest {
             assertThat(sections.getAttribute("id")).isEqualTo("variant-2");
             assertThat(picture.textContent()).contains("This happens in ‘lease-drift’");
             assertThat(opened.page().locator(".now b").textContent()).isEqualTo("lease-drift");
-            assertThat(opened.in(2, "summary:visible").allTextContents()).contains("Clocks and leases");
+            assertThat(opened.in(2, "summary:visible").allTextContents())
+                    .contains("Clocks and leases");
 
             opened.page().evaluate("location.hash = '#variant-1'");
             opened.settle();
@@ -116,7 +119,8 @@ class LookTest {
             opened.page().emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
             assertThat(opened.in(1, ".player").isVisible()).isFalse();
             assertThat(opened.page().locator(".transport").isVisible()).isFalse();
-            assertThat(opened.page().locator(".answer .glance .wide").isVisible()).isTrue();
+            assertThat(opened.page().locator(".answer .glance .wide").isVisible())
+                    .isTrue();
             assertThat(opened.in(1, ".why").isVisible()).isTrue();
             assertThat(opened.page().locator(".sheet").isVisible()).isTrue();
             assertThat(opened.page().locator("#comparison").isVisible()).isFalse();

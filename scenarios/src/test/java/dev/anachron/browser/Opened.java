@@ -121,7 +121,8 @@ final class Opened implements AutoCloseable {
     /** A view of the chosen variant, unfolded, brought on the screen and drawn. */
     Locator view(int variant, String name) {
         Locator view = in(variant, ".view[data-view=" + name + "]");
-        view.evaluate("view => { const panel = view.closest('details'); if (panel) panel.open = true; }");
+        view.evaluate(
+                "view => { const panel = view.closest('details'); if (panel) panel.open = true; }");
         view.scrollIntoViewIfNeeded();
         settle();
         return view;
@@ -129,8 +130,10 @@ final class Opened implements AutoCloseable {
 
     /** All views of the chosen variant and of the comparison have been on the screen once. */
     void seeAll() {
-        page.evaluate("() => document.querySelectorAll('.player > details').forEach(one => one.open = true)");
-        for (Locator view : page.locator(":is(.chosen, #comparison) :not([hidden]) > .view").all()) {
+        page.evaluate(
+                "() => document.querySelectorAll('.player > details').forEach(one => one.open = true)");
+        for (Locator view :
+                page.locator(":is(.chosen, #comparison) :not([hidden]) > .view").all()) {
             view.scrollIntoViewIfNeeded();
             settle();
         }

@@ -65,7 +65,10 @@ class AgreementTest {
                 <text font-size="14" x="170" y="50">a long name</text><text class="m" x="0" y="50">loss of…</text></svg>""";
 
         assertThat(LabelJudge.problems("p", svg))
-                .containsExactly("p: overlap: has 8 / yes, token 9", "p: cut: a long name", "p: cut: loss of…");
+                .containsExactly(
+                        "p: overlap: has 8 / yes, token 9",
+                        "p: cut: a long name",
+                        "p: cut: loss of…");
     }
 
     /** The questions of a variant must go on until the violation. */

@@ -48,7 +48,13 @@ class CaptionsTest {
     void run() throws IOException {
         Path scenario = Files.writeString(folder.resolve("told.yaml"), YAML);
         result = folder.resolve("result");
-        ran = Ran.of("run", scenario.toString(), "--details", "--charts=none", "--out", result.toString());
+        ran = Ran.of(
+                "run",
+                scenario.toString(),
+                "--details",
+                "--charts=none",
+                "--out",
+                result.toString());
         assertThat(ran.code()).as(ran.err()).isZero();
     }
 

@@ -2,6 +2,7 @@ package dev.anachron.cli;
 
 import dev.anachron.page.PageView;
 import dev.anachron.page.VariantView;
+
 import java.awt.Font;
 import java.awt.FontFormatException;
 import java.awt.font.FontRenderContext;
@@ -20,8 +21,8 @@ import java.util.regex.Pattern;
 /** Finds texts that overlap or are cut in the pictures of a page. It reads their SVG, and measures with a real font. */
 final class LabelJudge {
     private static final Pattern VIEW_BOX = Pattern.compile("viewBox=\"0 0 ([\\d.]+) ([\\d.]+)\"");
-    private static final Pattern GROUP_OR_TEXT =
-            Pattern.compile("<g font-size=\"([\\d.]+)\"|<text([^>]*)>([^<]*)(?:<tspan([^>]*)>([^<]*))?");
+    private static final Pattern GROUP_OR_TEXT = Pattern.compile(
+            "<g font-size=\"([\\d.]+)\"|<text([^>]*)>([^<]*)(?:<tspan([^>]*)>([^<]*))?");
 
     private static final Font REGULAR = font("DejaVuSans.ttf");
     private static final Font BOLD = font("DejaVuSans-Bold.ttf");
@@ -47,10 +48,14 @@ final class LabelJudge {
     static List<String> problems(PageView page) {
         List<String> problems = new ArrayList<>();
         String name = page.imprint().scenario();
-        page.pictures().forEach(chart -> problems.addAll(problems(name + " " + chart.name(), chart.svg(""))));
+        page.pictures()
+                .forEach(chart ->
+                        problems.addAll(problems(name + " " + chart.name(), chart.svg(""))));
         for (VariantView variant : page.variants()) {
             String place = name + " " + variant.row().name() + " ";
-            variant.charts().forEach(chart -> problems.addAll(problems(place + chart.name(), chart.svg(""))));
+            variant.charts()
+                    .forEach(chart ->
+                            problems.addAll(problems(place + chart.name(), chart.svg(""))));
             problems.addAll(problems(place + "wide", variant.glance().wide()));
             problems.addAll(problems(place + "narrow", variant.glance().narrow()));
             problems.addAll(problems(place + "overview", variant.timeline().overview()));
@@ -65,7 +70,10 @@ final class LabelJudge {
             return List.of();
         }
         Rectangle2D frame = new Rectangle2D.Double(
-                -1, -1, Double.parseDouble(size.group(1)) + 2, Double.parseDouble(size.group(2)) + 2);
+                -1,
+                -1,
+                Double.parseDouble(size.group(1)) + 2,
+                Double.parseDouble(size.group(2)) + 2);
         List<Text> texts = texts(svg);
         List<String> problems = new ArrayList<>();
         for (int i = 0; i < texts.size(); i++) {
@@ -103,7 +111,9 @@ final class LabelJudge {
         if (found.group(4) != null) {
             String rest = plain(found.group(5));
             width += number(found.group(4), "dx")
-                    + font(found.group(4), inheritedSize).getStringBounds(rest, EXACT).getWidth();
+                    + font(found.group(4), inheritedSize)
+                            .getStringBounds(rest, EXACT)
+                            .getWidth();
             words += " " + rest;
         }
         String anchor = attribute(attributes, "text-anchor").orElse("start");
@@ -113,7 +123,10 @@ final class LabelJudge {
         return new Text(
                 words,
                 new Rectangle2D.Double(
-                        number(attributes, "x") - before, number(attributes, "y") - 0.73 * size, width, 0.85 * size));
+                        number(attributes, "x") - before,
+                        number(attributes, "y") - 0.73 * size,
+                        width,
+                        0.85 * size));
     }
 
     private static Font font(String attributes, String inheritedSize) {
@@ -122,7 +135,8 @@ final class LabelJudge {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElseGet(() -> (attribute(attributes, "font-weight").isPresent() ? BOLD : REGULAR)
-                        .deriveFont(Float.parseFloat(attribute(attributes, "font-size").orElse(inheritedSize))));
+                        .deriveFont(Float.parseFloat(
+                                attribute(attributes, "font-size").orElse(inheritedSize))));
     }
 
     private static double number(String attributes, String name) {
@@ -132,7 +146,9 @@ final class LabelJudge {
     private static Optional<String> attribute(String attributes, String name) {
         int at = attributes.indexOf(" " + name + "=\"");
         int from = at + name.length() + 3;
-        return at < 0 ? Optional.empty() : Optional.of(attributes.substring(from, attributes.indexOf('"', from)));
+        return at < 0
+                ? Optional.empty()
+                : Optional.of(attributes.substring(from, attributes.indexOf('"', from)));
     }
 
     private static String plain(String escaped) {
@@ -144,7 +160,8 @@ final class LabelJudge {
     }
 
     private static Font font(String file) {
-        try (InputStream in = PageView.class.getResourceAsStream("/dev/anachron/picture/render/font/" + file)) {
+        try (InputStream in =
+                PageView.class.getResourceAsStream("/dev/anachron/picture/render/font/" + file)) {
             return Font.createFont(Font.TRUETYPE_FONT, Objects.requireNonNull(in));
         } catch (IOException | FontFormatException e) {
             throw new IllegalStateException(e);

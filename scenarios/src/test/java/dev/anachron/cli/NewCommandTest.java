@@ -73,13 +73,16 @@ class NewCommandTest {
 
     @Test
     void theNewScenarioRunsAndNamesItsSchema() throws Exception {
-        assertThat(anachron("new", "scenario", "--out", folder.toString())).as(said).isZero();
+        assertThat(anachron("new", "scenario", "--out", folder.toString()))
+                .as(said)
+                .isZero();
         Path scenario = folder.resolve("my-scenario.yaml");
         String[] modeline = Files.readAllLines(scenario).get(0).split("=", 2);
         assertThat(modeline[0]).isEqualTo("# yaml-language-server: $schema");
         assertThat(folder.resolve(modeline[1])).content().contains("election-timeout");
         String out = folder.resolve("out").toString();
-        assertThat(anachron("run", scenario.toString(), "--no-report", "--out", out)).isZero();
+        assertThat(anachron("run", scenario.toString(), "--no-report", "--out", out))
+                .isZero();
         assertThat(said).contains("4 of 4 expectations met.").doesNotContain("notice", "vacuous");
     }
 

@@ -73,7 +73,8 @@ class ReadmeTest {
         assertMet(tickets);
         Path file = Files.writeString(folder.resolve("tickets.yaml"), tickets.text());
         String out = folder.resolve("out").toString();
-        assertThat(Ran.of("run", file.toString(), "--details", "--no-report", "--out", out).out())
+        assertThat(Ran.of("run", file.toString(), "--details", "--no-report", "--out", out)
+                        .out())
                 .contains(block(guide, "text", "$ ./anachron run tickets.yaml --details\n")
                         .lines()
                         .skip(1)

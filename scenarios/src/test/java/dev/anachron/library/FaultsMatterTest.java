@@ -36,7 +36,8 @@ class FaultsMatterTest {
             throws Exception {
         Overrides without =
                 new Overrides(List.of("faults." + fault + "=none"), null, List.of(variant));
-        Scenario scenario = ScenarioLoader.load(new Library().find(name), without).scenario();
+        Scenario scenario =
+                ScenarioLoader.load(new Library().find(name), without).scenario();
         Variant one = scenario.variants().get(0);
         Judged judged = Judgement.check(
                         List.of(new Simulated(one, Simulation.run(one.setup(), scenario.seed()))))

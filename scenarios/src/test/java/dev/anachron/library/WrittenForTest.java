@@ -20,7 +20,9 @@ class WrittenForTest {
     void theTextOfEachScenarioIsTiedToItsSetUps() throws Exception {
         List<Path> files;
         try (Stream<Path> all = Files.walk(Path.of("catalogue"))) {
-            files = all.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
+            files = all.filter(file -> file.toString().endsWith(".yaml"))
+                    .sorted()
+                    .toList();
         }
         assertThat(files).isNotEmpty();
         for (Path file : files) {

@@ -35,7 +35,8 @@ class ResolvedYamlTest {
                 List.of("network.loss=1%", "expect.stale-reads=> 3"), 9L, List.of("lease"));
         Loaded loaded = Fakes.load(Fakes.contract(), overrides);
         String yaml = loaded.resolvedYaml();
-        assertThat(yaml.replaceFirst("(?m)^(written-for:).*", "$1 FINGERPRINTS")).isEqualTo("""
+        assertThat(yaml.replaceFirst("(?m)^(written-for:).*", "$1 FINGERPRINTS"))
+                .isEqualTo("""
                         name: dethroned-leader
                         question: "Can a leader that was voted out still answer reads?"
                         story: |

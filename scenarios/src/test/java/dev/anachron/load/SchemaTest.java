@@ -81,7 +81,8 @@ class SchemaTest {
     void itRejectsWhatTheLoaderCallsUnknown(String scenario, String right, String wrong)
             throws Exception {
         String text = LIBRARY.find(scenario).text().replace(right, wrong);
-        assertThatThrownBy(() -> ScenarioLoader.load(new Source("wrong.yaml", text), Overrides.NONE))
+        assertThatThrownBy(
+                        () -> ScenarioLoader.load(new Source("wrong.yaml", text), Overrides.NONE))
                 .isInstanceOf(InvalidScenarioException.class);
         assertThat(VALIDATOR.errors(YAML.readTree(text))).isNotEmpty();
     }
@@ -89,6 +90,7 @@ class SchemaTest {
     @Test
     void everySectionHasADescription() {
         SCHEMA.get("properties")
-                .forEachEntry((key, rule) -> assertThat(rule.has("description")).as(key).isTrue());
+                .forEachEntry((key, rule) ->
+                        assertThat(rule.has("description")).as(key).isTrue());
     }
 }

@@ -22,7 +22,8 @@ record SchemaValidator(JsonNode root) {
             JsonNode rule = keyword.getValue();
             switch (keyword.getKey()) {
                 case "$ref" ->
-                    errors.addAll(errors(root.requiredAt(rule.asString().substring(1)), value, path));
+                    errors.addAll(
+                            errors(root.requiredAt(rule.asString().substring(1)), value, path));
                 case "allOf" -> rule.forEach(one -> errors.addAll(errors(one, value, path)));
                 case "if" -> {
                     if (errors(rule, value, path).isEmpty()) {
@@ -54,7 +55,8 @@ record SchemaValidator(JsonNode root) {
             case "type" -> rule.valueStream().anyMatch(type -> isOf(type.asString(), value));
             case "enum" -> rule.valueStream().anyMatch(value::equals);
             case "const" -> rule.equals(value);
-            case "anyOf" -> rule.valueStream().anyMatch(one -> errors(one, value, "").isEmpty());
+            case "anyOf" ->
+                rule.valueStream().anyMatch(one -> errors(one, value, "").isEmpty());
             case "required" ->
                 !value.isObject() || rule.valueStream().allMatch(key -> value.has(key.asString()));
             case "properties", "patternProperties", "additionalProperties", "then" -> true;

@@ -1,29 +1,29 @@
 package dev.anachron.run;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.anachron.load.course.AllowedSetting;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.load.Overrides;
-import dev.anachron.scenario.Setup;
-import dev.anachron.run.course.Goal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.course.AllowedSetting;
 import dev.anachron.load.course.Exercise;
 import dev.anachron.load.course.StartingPoint;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.run.course.Courses;
+import dev.anachron.run.course.Goal;
 import dev.anachron.run.course.Solution;
+import dev.anachron.scenario.Setup;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The exercises of the course: each can be solved, and is not solved from the start. */

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.browser.Request;
 import dev.anachron.browser.Workbench;
+import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.engine.Simulation;
 import dev.anachron.page.Reply;
 import dev.anachron.page.Subject;
 import dev.anachron.page.VariantHeadline;
@@ -76,7 +76,8 @@ class HonestAnswersTest {
             """)
     void aCardShowsABrokenPromise(String name, String variant, String style, String text)
             throws Exception {
-        Report report = report(new Library().find(name), new Overrides(List.of(), null, List.of(variant)));
+        Report report =
+                report(new Library().find(name), new Overrides(List.of(), null, List.of(variant)));
         VariantHeadline mark =
                 VariantHeadline.of(report.variants().get(0), Subject.of(report.scenario()), report);
         assertThat(mark.style() + ": " + mark.text()).isEqualTo(style + ": " + text);
@@ -103,7 +104,10 @@ class HonestAnswersTest {
 
     @Test
     void anEditedCopyOfTheCatalogueLosesItsText() throws Exception {
-        String copy = new Library().find("fencing-33-34").text().replace("first-token: 33", "first-token: 7");
+        String copy = new Library()
+                .find("fencing-33-34")
+                .text()
+                .replace("first-token: 33", "first-token: 7");
         assertThat(page(copy, List.of(), "tokens"))
                 .doesNotContain("has seen token 34", "Now A wakes up and writes")
                 .contains("answer is left out", "the story was this: The example");
@@ -121,7 +125,8 @@ class HonestAnswersTest {
         for (String again : List.of(changed.resolvedYaml(), changed.variantYaml("base"), edited)) {
             assertThat(page(again, List.of(), "base")).doesNotContain("gets the 1", "stores a one");
         }
-        assertThat(answer(new Source("again", ScenarioLoader.forReaders(source)))).contains("gets the 1");
+        assertThat(answer(new Source("again", ScenarioLoader.forReaders(source))))
+                .contains("gets the 1");
     }
 
     @Test
@@ -135,7 +140,9 @@ class HonestAnswersTest {
     void anAddedVariantLeavesTheTextOfTheOthers() throws Exception {
         Overrides added =
                 new Overrides(List.of("variants.two={ script.1.write.x: 2 }"), null, List.of());
-        assertThat(ScenarioLoader.load(new Source("noted", NOTED), added).scenario().variants())
+        assertThat(ScenarioLoader.load(new Source("noted", NOTED), added)
+                        .scenario()
+                        .variants())
                 .extracting(variant -> variant.captions().size())
                 .containsExactly(1, 0);
     }

@@ -1,18 +1,18 @@
 package dev.anachron.run;
 
-import dev.anachron.history.Outcome;
-import org.jspecify.annotations.Nullable;
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What each sentence of a lesson's answer claims, checked on the operations of a run. It asks no
@@ -31,31 +31,44 @@ final class LessonClaims {
     static final Map<String, List<Claim>> ALL = Map.ofEntries(
             lesson(
                     "monotonic-reads",
-                    new Claim("saw a new number", "roaming", (run, text) -> any(run, (a, b) ->
-                            goesBack(a, b)
-                                    && a.client().equals(b.client())
-                                    && text.contains(b.client() + " saw")
-                                    && !Objects.equals(a.servedBy(), b.servedBy()))),
+                    new Claim(
+                            "saw a new number",
+                            "roaming",
+                            (run, text) -> any(
+                                    run,
+                                    (a, b) -> goesBack(a, b)
+                                            && a.client().equals(b.client())
+                                            && text.contains(b.client() + " saw")
+                                            && !Objects.equals(a.servedBy(), b.servedBy()))),
                     never("stays with one replica", "sticky", LessonClaims::goesBack)),
             lesson(
                     "read-your-writes",
-                    never("never miss your change", "token-try-another", (a, b) ->
-                            misses(a, b) && a.client().equals(b.client()))),
+                    never(
+                            "never miss your change",
+                            "token-try-another",
+                            (a, b) -> misses(a, b) && a.client().equals(b.client()))),
             lesson(
                     "consistency-levels",
                     never("returns the newest value", "strong", LessonClaims::misses),
                     happens("promises nothing", "eventual", LessonClaims::misses)),
             lesson(
                     "cap-partition",
-                    new Claim("one of the two", "strong", (run, text) ->
-                            !any(run, LessonClaims::misses) && unanswered(run) > 0),
+                    new Claim(
+                            "one of the two",
+                            "strong",
+                            (run, text) -> !any(run, LessonClaims::misses) && unanswered(run) > 0),
                     happens("whatever the nearest replica has", "eventual", LessonClaims::misses)),
             lesson(
                     "shopping-cart",
-                    new Claim("It is merged", "dotted", (run, text) -> lostItems(run) == 0
-                            && text.contains("but " + returnedItems(run) + " item")),
-                    new Claim("If the last write wins", "last-write-wins", (run, text) ->
-                            text.contains(", " + lostItems(run) + " item"))),
+                    new Claim(
+                            "It is merged",
+                            "dotted",
+                            (run, text) -> lostItems(run) == 0
+                                    && text.contains("but " + returnedItems(run) + " item")),
+                    new Claim(
+                            "If the last write wins",
+                            "last-write-wins",
+                            (run, text) -> text.contains(", " + lostItems(run) + " item"))),
             lesson(
                     "quorum-overlap",
                     new Claim("sees every finished write", "r3", (run, text) -> {
@@ -64,54 +77,89 @@ final class LessonClaims {
                                         + cluster.settings().number("write-quorum") + " and R = "
                                         + cluster.settings().number("read-quorum"))
                                 && !any(run, LessonClaims::misses)
-                                && any(run, (a, b) ->
-                                        goesBack(a, b) && text.contains(b.client() + " read"));
+                                && any(
+                                        run,
+                                        (a, b) -> goesBack(a, b)
+                                                && text.contains(b.client() + " read"));
                     }),
                     never("brings what it found", "abd", LessonClaims::goesBack)),
             lesson(
                     "lww-clock-skew",
-                    happens("got times in the future", "clock-ahead", (a, b) ->
-                            // A version has the number of its node and a time in microseconds.
-                            loses(a, b)
-                                    && a.version().epoch() == 1
-                                    && a.version().position() * 1000 > a.returnedNanos()),
+                    happens(
+                            "got times in the future",
+                            "clock-ahead",
+                            (a, b) ->
+                                    // A version has the number of its node and a time in
+                                    // microseconds.
+                                    loses(a, b)
+                                            && a.version().epoch() == 1
+                                            && a.version().position() * 1000 > a.returnedNanos()),
                     never("numbers instead of times", "counted", LessonClaims::loses)),
             lesson(
                     "async-failover",
-                    new Claim("were lost with it", "async", (run, text) -> any(run, (a, b) ->
-                            takesItsPlace(a, b) && stoppedBetween(run, a.servedBy(), a, b))),
+                    new Claim(
+                            "were lost with it",
+                            "async",
+                            (run, text) -> any(
+                                    run,
+                                    (a, b) -> takesItsPlace(a, b)
+                                            && stoppedBetween(run, a.servedBy(), a, b))),
                     never("one backup must have", "semi-sync", LessonClaims::takesItsPlace)),
             lesson(
                     "split-vote",
-                    new Claim("nobody wins", "equal", (run, text) -> done(run).isEmpty()
-                            && run.dossier().timeline().leaderships().isEmpty()),
-                    new Claim("With random ones", "random", (run, text) -> !done(run).isEmpty())),
+                    new Claim(
+                            "nobody wins",
+                            "equal",
+                            (run, text) -> done(run).isEmpty()
+                                    && run.dossier().timeline().leaderships().isEmpty()),
+                    new Claim(
+                            "With random ones",
+                            "random",
+                            (run, text) -> !done(run).isEmpty())),
             lesson(
                     "dethroned-leader",
-                    new Claim("had been voted out", "local", (run, text) -> any(run, (a, b) ->
-                            misses(a, b)
-                                    && !Objects.equals(a.servedBy(), b.servedBy())
-                                    && text.contains(b.servedBy() + " did not know")
-                                    && text.contains("told " + b.client()))),
-                    new Claim("asks a majority first", "read-index", (run, text) ->
-                            !any(run, LessonClaims::misses) && unanswered(run) > 0)),
+                    new Claim(
+                            "had been voted out",
+                            "local",
+                            (run, text) -> any(
+                                    run,
+                                    (a, b) -> misses(a, b)
+                                            && !Objects.equals(a.servedBy(), b.servedBy())
+                                            && text.contains(b.servedBy() + " did not know")
+                                            && text.contains("told " + b.client()))),
+                    new Claim(
+                            "asks a majority first",
+                            "read-index",
+                            (run, text) -> !any(run, LessonClaims::misses) && unanswered(run) > 0)),
             lesson(
                     "gc-pause-lock",
-                    new Claim("was paused until", "no-fencing", (run, text) -> any(run, (a, b) ->
-                            a.command() instanceof Command.Write first
-                                    && b.command() instanceof Command.Write late
-                                    && late.token() < first.token()
-                                    && a.returnedNanos() < b.returnedNanos()
-                                    && text.contains(b.client() + " was paused")
-                                    && run.dossier().timeline().stop(b.client(), a.returnedNanos()) != null)),
-                    new Claim("refused that write", "fencing", (run, text) ->
-                            run.run().history().operations().stream()
+                    new Claim(
+                            "was paused until",
+                            "no-fencing",
+                            (run, text) -> any(
+                                    run,
+                                    (a, b) -> a.command() instanceof Command.Write first
+                                            && b.command() instanceof Command.Write late
+                                            && late.token() < first.token()
+                                            && a.returnedNanos() < b.returnedNanos()
+                                            && text.contains(b.client() + " was paused")
+                                            && run.dossier()
+                                                            .timeline()
+                                                            .stop(b.client(), a.returnedNanos())
+                                                    != null)),
+                    new Claim(
+                            "refused that write",
+                            "fencing",
+                            (run, text) -> run.run().history().operations().stream()
                                     .anyMatch(one -> one.command() instanceof Command.Write
                                             && one.outcome() == Outcome.FAIL))),
             lesson(
                     "lost-update",
                     happens("read the same number", "read-committed", LessonClaims::sellTheSame),
-                    never("aborted and repeated", "snapshot-isolation", LessonClaims::sellTheSame)));
+                    never(
+                            "aborted and repeated",
+                            "snapshot-isolation",
+                            LessonClaims::sellTheSame)));
 
     private LessonClaims() {}
 
@@ -119,11 +167,13 @@ final class LessonClaims {
         return Map.entry(name, List.of(claims));
     }
 
-    private static Claim happens(String words, String variant, BiPredicate<Operation, Operation> pair) {
+    private static Claim happens(
+            String words, String variant, BiPredicate<Operation, Operation> pair) {
         return new Claim(words, variant, (run, text) -> any(run, pair));
     }
 
-    private static Claim never(String words, String variant, BiPredicate<Operation, Operation> pair) {
+    private static Claim never(
+            String words, String variant, BiPredicate<Operation, Operation> pair) {
         return new Claim(words, variant, (run, text) -> !any(run, pair));
     }
 
@@ -178,7 +228,8 @@ final class LessonClaims {
                 && !Objects.equals(a.servedBy(), b.servedBy());
     }
 
-    private static boolean stoppedBetween(Judged run, @Nullable NodeId node, Operation a, Operation b) {
+    private static boolean stoppedBetween(
+            Judged run, @Nullable NodeId node, Operation a, Operation b) {
         return run.dossier().timeline().stops().stream()
                 .anyMatch(stop -> stop.began().node().equals(node)
                         && a.invokedNanos() < stop.fromNanos()

@@ -1,10 +1,10 @@
 package dev.anachron.run;
 
-import dev.anachron.check.txn.IsolationChecker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measures;
+import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
@@ -67,11 +67,13 @@ class LessonSentencesTest {
             List<Judged> needed = new ArrayList<>();
             for (Variant variant : scenario.variants()) {
                 boolean first = needed.isEmpty();
-                if (first || claims.stream().anyMatch(one -> one.variant().equals(variant.name()))) {
+                if (first
+                        || claims.stream().anyMatch(one -> one.variant().equals(variant.name()))) {
                     needed.add(run(scenario, variant));
                     runs.put(variant.name(), needed.get(needed.size() - 1));
                 }
-                if (hasOtherText(scenario, variant, first) && !isAsWritten(scenario, variant, written)) {
+                if (hasOtherText(scenario, variant, first)
+                        && !isAsWritten(scenario, variant, written)) {
                     wrong.add(where + "text about " + variant.name());
                 }
             }
@@ -127,15 +129,20 @@ class LessonSentencesTest {
                         variant.expectations().stream().map(Expectation::subject),
                         scenario.told().answer().stream()
                                 .flatMap(sentence -> sentence.parts().stream())
-                                .map(part -> part instanceof Sentence.Blank blank ? blank.name() : ""))
+                                .map(part ->
+                                        part instanceof Sentence.Blank blank ? blank.name() : ""))
                 .toList();
         Simulated run = new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()));
         if (IsolationChecker.judges(run.run().history())) {
             return Judgement.inShort(run);
         }
         return new Judgement(
-                        Checkers.ALL.stream().filter(one -> names.contains(one.name())).toList(),
-                        Measures.ALL.stream().filter(one -> names.contains(one.name())).toList())
+                        Checkers.ALL.stream()
+                                .filter(one -> names.contains(one.name()))
+                                .toList(),
+                        Measures.ALL.stream()
+                                .filter(one -> names.contains(one.name()))
+                                .toList())
                 .judge(run);
     }
 }

@@ -1,6 +1,5 @@
 package dev.anachron.engine;
 
-import dev.anachron.workload.Values;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
@@ -29,6 +28,7 @@ import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import dev.anachron.workload.Recipe;
+import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;

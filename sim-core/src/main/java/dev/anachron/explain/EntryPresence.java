@@ -42,7 +42,8 @@ final class EntryPresence implements Copies.Presence {
                 .takeWhile(noted -> told == null || noted.atNanos() <= told.returnedNanos())
                 .filter(noted -> content(noted.fact()) != null)
                 .toList();
-        // An execution names its command, but a copy in another log may have been altered on its way.
+        // An execution names its command, but a copy in another log may have been altered on its
+        // way.
         List<Noted> executions = before.stream()
                 .filter(noted -> noted.fact() instanceof Fact.Apply)
                 .toList();

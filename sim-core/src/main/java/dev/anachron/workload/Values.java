@@ -1,6 +1,7 @@
 package dev.anachron.workload;
 
 import dev.anachron.base.Value;
+
 import java.util.List;
 
 /** Values that a reader can follow. All clients of a run share them, so that each is used once. */

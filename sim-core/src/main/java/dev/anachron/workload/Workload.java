@@ -1,11 +1,11 @@
 package dev.anachron.workload;
 
-import dev.anachron.base.SimTime;
-import dev.anachron.spi.Settings;
-import dev.anachron.spi.Setting;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
 import dev.anachron.spi.NodeState;
+import dev.anachron.spi.Setting;
+import dev.anachron.spi.Settings;
 
 import java.util.List;
 

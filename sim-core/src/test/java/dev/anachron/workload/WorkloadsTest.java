@@ -135,8 +135,8 @@ class WorkloadsTest {
     void clientsShareTheValuesThatAReaderCanFollow() {
         Values shared = new Values();
         RandomStream random = RandomStream.root(1);
-        Map<String, ?> register = Map.of(
-                "keys", 1L, "reads", 0.0, "skew", 0.0, "deletes", 0.0, "values", "counted");
+        Map<String, ?> register =
+                Map.of("keys", 1L, "reads", 0.0, "skew", 0.0, "deletes", 0.0, "values", "counted");
         Map<String, ?> cart = Map.of("reads", 0.0, "removals", 0.0, "values", "groceries");
         List<Command> commands = new ArrayList<>();
         for (int client = 1; client <= 2; client++) {

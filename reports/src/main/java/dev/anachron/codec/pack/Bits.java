@@ -1,7 +1,7 @@
 package dev.anachron.codec.pack;
 
-import java.nio.ByteOrder;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /** Writes bits one after the other, the lowest of each byte first. */

@@ -107,14 +107,17 @@ final class DeflateBlocks {
         int length = (symbol & ((1 << REPEATS_SHIFT) - 1)) >>> 16;
         int code = lengthCode(length);
         int more = length - 3;
-        int extra = more >= 8 && length < LONGEST_MATCH ? 29 - Integer.numberOfLeadingZeros(more) : 0;
+        int extra =
+                more >= 8 && length < LONGEST_MATCH ? 29 - Integer.numberOfLeadingZeros(more) : 0;
         int lengthBits = literal.length(code) + extra;
-        int lengthValue = literal.code(code) | ((more & ((1 << extra) - 1)) << literal.length(code));
+        int lengthValue =
+                literal.code(code) | ((more & ((1 << extra) - 1)) << literal.length(code));
         int back = symbol & 0xFFFF;
         code = distanceCode(back);
         extra = back >= 4 ? 30 - Integer.numberOfLeadingZeros(back) : 0;
         int backBits = distance.length(code) + extra;
-        int backValue = distance.code(code) | ((back & ((1 << extra) - 1)) << distance.length(code));
+        int backValue =
+                distance.code(code) | ((back & ((1 << extra) - 1)) << distance.length(code));
         long both = lengthValue | ((long) backValue << lengthBits);
         for (int repeats = symbol >>> REPEATS_SHIFT; repeats >= 0; repeats--) {
             bits.add(both, lengthBits + backBits);

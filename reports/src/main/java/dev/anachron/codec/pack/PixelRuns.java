@@ -73,7 +73,9 @@ final class PixelRuns {
             repeat(BYTES * zeros - 1, 1);
             return zeros;
         }
-        int run = at > start && ring[at] == ring[at - 1] ? Differences.same(ring, at - 1, ring, at, end - at) : 0;
+        int run = at > start && ring[at] == ring[at - 1]
+                ? Differences.same(ring, at - 1, ring, at, end - at)
+                : 0;
         int copied = run < GOOD_RUN ? copy(at, Math.max(SHORTEST_COPY, run + 1)) : 0;
         if (copied > 0) {
             return copied;

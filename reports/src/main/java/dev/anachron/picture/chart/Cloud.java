@@ -2,6 +2,7 @@ package dev.anachron.picture.chart;
 
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Series;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

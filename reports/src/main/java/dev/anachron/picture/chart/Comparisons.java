@@ -1,9 +1,9 @@
 package dev.anachron.picture.chart;
 
-import dev.anachron.picture.chart.staleness.StalenessComparison;
-import dev.anachron.picture.chart.latency.LatencyComparison;
 import dev.anachron.picture.chart.elections.ElectionTimesComparison;
+import dev.anachron.picture.chart.latency.LatencyComparison;
 import dev.anachron.picture.chart.operations.SameMomentComparison;
+import dev.anachron.picture.chart.staleness.StalenessComparison;
 import dev.anachron.picture.chart.tradeoff.LatencyStalenessComparison;
 import dev.anachron.picture.chart.visibility.VisibilityComparison;
 

@@ -1,6 +1,5 @@
 package dev.anachron.picture.chart;
 
-import dev.anachron.player.StatesAtMoment;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.SimTime;
@@ -8,6 +7,7 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.Operation;
+import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.DescriptionParts;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;

@@ -5,6 +5,7 @@ import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series;
 import dev.anachron.picture.model.Series.Vertex;
+
 import java.util.List;
 
 /** Horizontal lines at the median and at p99, with their values beside the plot. */

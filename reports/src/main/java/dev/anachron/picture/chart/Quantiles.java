@@ -4,6 +4,7 @@ import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.model.Scale;
 import dev.anachron.picture.model.Series.Vertex;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -82,7 +83,8 @@ public final class Quantiles {
 
     /** The percentage of waits without an answer. */
     public double percentOver() {
-        long over = sorted.stream().filter(Sample::over).mapToLong(Sample::count).sum();
+        long over =
+                sorted.stream().filter(Sample::over).mapToLong(Sample::count).sum();
         return over == 0 ? 0 : 100.0 * over / count;
     }
 

@@ -1,6 +1,5 @@
 package dev.anachron.picture.chart;
 
-import dev.anachron.picture.render.TextWidth;
 import dev.anachron.picture.chart.Quantiles.Sample;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
@@ -8,7 +7,9 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series;
 import dev.anachron.picture.model.Series.Shape;
 import dev.anachron.picture.model.Series.Vertex;
+import dev.anachron.picture.render.TextWidth;
 import dev.anachron.report.Report;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -87,7 +88,8 @@ public final class VariantRows {
                 .toList();
         String subject = comparison.title()
                 + (shown < report.variants().size()
-                        ? ", for the first " + shown + " of " + report.variants().size()
+                        ? ", for the first " + shown + " of "
+                                + report.variants().size()
                         : "");
         long least = Math.min(leastNanos, mostNanos);
         return new Figure(

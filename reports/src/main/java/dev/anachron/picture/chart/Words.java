@@ -1,9 +1,10 @@
 package dev.anachron.picture.chart;
 
-import dev.anachron.history.Outcome;
 import dev.anachron.base.Digits;
+import dev.anachron.history.Outcome;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.report.Judged;
+
 import java.util.List;
 
 /** Counts, shares and lists in the titles of charts. */

@@ -1,7 +1,5 @@
 package dev.anachron.picture.diagram;
 
-import dev.anachron.picture.label.Lettering;
-import dev.anachron.picture.label.Label;
 import static dev.anachron.picture.diagram.SvgCanvas.number;
 
 import dev.anachron.base.Command;
@@ -10,6 +8,8 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.picture.label.Label;
+import dev.anachron.picture.label.Lettering;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +22,6 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
 
     private static final double BAR = 18;
     private static final int LABEL_AT_MOST = 16;
-    
 
     /** The position of an operation's bar. */
     private record Place(double from, double to, double y) {}
@@ -32,7 +31,8 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
         drawArrow(places, top);
         double y = top;
         for (Map.Entry<NodeId, List<Operation>> lane : lanes.entrySet()) {
-            canvas.text(Lettering.LANE,
+            canvas.text(
+                    Lettering.LANE,
                     "end",
                     OperationTimeline.LEFT - 10,
                     y + 45,
@@ -57,7 +57,7 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
     }
 
     private void drawLane(List<Operation> operations, Map<Integer, Place> places) {
-                for (Operation operation : operations) {
+        for (Operation operation : operations) {
             Place place = Objects.requireNonNull(places.get(operation.id()));
             drawBar(operation, place);
             String label = highlights.labels().get(operation.id());
@@ -99,7 +99,13 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
                 "M" + number(x) + " " + number(y) + "l-5 -8h10z",
                 title(operation));
         boolean room = x < OperationTimeline.RIGHT - 8 - Lettering.CALL.width(label);
-        canvas.label(Lettering.CALL.and(style), room ? "start" : "end", room ? x + 9 : x - 9, y - 2, Label.Reach.NEARBY, label);
+        canvas.label(
+                Lettering.CALL.and(style),
+                room ? "start" : "end",
+                room ? x + 9 : x - 9,
+                y - 2,
+                Label.Reach.NEARBY,
+                label);
     }
 
     /**
@@ -118,7 +124,12 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
         Place earlier = places.get(arrow.earlier());
         if (earlier == null) {
             String label = highlights.labels().getOrDefault(arrow.earlier(), "");
-            canvas.text(Lettering.CALL.and("missed"), "start", scale.left() + 4, top + 6, "◀ before: " + label);
+            canvas.text(
+                    Lettering.CALL.and("missed"),
+                    "start",
+                    scale.left() + 4,
+                    top + 6,
+                    "◀ before: " + label);
             return;
         }
         // The arrow connects the edges of the bars, so that the values stay legible.
@@ -146,7 +157,9 @@ record CloseLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
     /** A set may have hundreds of items. The title has all of them. */
     private static String shortened(Value value) {
         int items = Value.items(value).size();
-        return value.text().length() <= LABEL_AT_MOST ? value.text() : items > 1 ? items + " items" : "";
+        return value.text().length() <= LABEL_AT_MOST
+                ? value.text()
+                : items > 1 ? items + " items" : "";
     }
 
     private static String title(Operation operation) {

@@ -1,8 +1,8 @@
 package dev.anachron.picture.diagram;
 
+import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.picture.label.Lettering;
 import dev.anachron.spi.Spelling;
-import dev.anachron.engine.Run.FaultReport;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +13,6 @@ import java.util.List;
  */
 record FaultRows(List<Placed> placed) {
     private static final int MOST_ROWS = 10;
-
-    
 
     private static final double INSET = 6;
 
@@ -65,7 +63,6 @@ record FaultRows(List<Placed> placed) {
         }
         return MOST_ROWS;
     }
-
 
     /** How many rows there are. */
     int count() {

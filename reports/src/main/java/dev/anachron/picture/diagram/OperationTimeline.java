@@ -1,13 +1,13 @@
 package dev.anachron.picture.diagram;
 
-import dev.anachron.picture.label.Lettering;
-import dev.anachron.picture.label.Box;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.Operation;
+import dev.anachron.picture.label.Box;
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.report.Judged;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ public final class OperationTimeline {
 
     private static final double FAULT_ROW = 18;
     private static final double LEADER_ROW = 20;
-    
+
     private static final double GAP = 10;
     private static final double AXIS = 26;
     private static final int LANES_AT_MOST = 12;
@@ -167,10 +167,7 @@ public final class OperationTimeline {
             double y = placed.row() * FAULT_ROW;
             String span = TimeSpan.seconds(fault.atNanos()) + " to "
                     + TimeSpan.seconds(fault.untilNanos());
-            canvas.rect(
-                    "fault",
-                    new Box(x, y, width, bottom - y),
-                    fault.what() + ", " + span);
+            canvas.rect("fault", new Box(x, y, width, bottom - y), fault.what() + ", " + span);
             canvas.text(Lettering.FAULT, "start", placed.labelX(), y + 13, placed.label());
         }
     }
@@ -194,7 +191,8 @@ public final class OperationTimeline {
         for (int row = 0; row < leading.size(); row++) {
             String name = leading.get(row).name();
             boolean room = fits(name + " leads", LEFT - 10);
-            canvas.text(Lettering.LANE,
+            canvas.text(
+                    Lettering.LANE,
                     "end",
                     LEFT - 10,
                     top + row * LEADER_ROW + 14,
@@ -258,7 +256,8 @@ public final class OperationTimeline {
                         + " and did not know it until "
                         + TimeSpan.seconds(leader.span().toNanos()));
         if (width > 150) {
-            canvas.text(Lettering.REIGN.and("unaware"), "start", x + 6, y + 14, "believes it leads");
+            canvas.text(
+                    Lettering.REIGN.and("unaware"), "start", x + 6, y + 14, "believes it leads");
         }
     }
 }

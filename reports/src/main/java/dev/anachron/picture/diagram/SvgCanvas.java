@@ -1,11 +1,12 @@
 package dev.anachron.picture.diagram;
 
+import dev.anachron.base.Digits;
+import dev.anachron.picture.label.Box;
+import dev.anachron.picture.label.Label;
 import dev.anachron.picture.label.LabelLayout;
 import dev.anachron.picture.label.Lettering;
-import dev.anachron.picture.label.Label;
-import dev.anachron.picture.label.Box;
+
 import java.util.List;
-import dev.anachron.base.Digits;
 
 /**
  * Writes SVG elements with short coordinates. The page's style sheet defines their styles by class.
@@ -77,22 +78,39 @@ public final class SvgCanvas {
 
     /** Adds a text that may move, with shorter wordings for want of room. */
     public void label(
-            Lettering lettering, String anchor, double x, double y, Label.Reach reach, String... wordings) {
+            Lettering lettering,
+            String anchor,
+            double x,
+            double y,
+            Label.Reach reach,
+            String... wordings) {
         layout.add(new Label(lettering, anchor, x, y, List.of(wordings), reach, Label.Rest.NONE));
     }
 
     /** Text that goes on in another style, wherever its first part ends in the reader's font. */
-    public void text(Lettering lettering, double x, double y, String text, Lettering other, String rest) {
+    public void text(
+            Lettering lettering, double x, double y, String text, Lettering other, String rest) {
         if (text.isEmpty()) {
             text(other, "start", x, y, rest);
         } else {
-            layout.add(new Label(lettering, "start", x, y, List.of(text), Label.Reach.NONE, new Label.Rest(other, rest)));
+            layout.add(new Label(
+                    lettering,
+                    "start",
+                    x,
+                    y,
+                    List.of(text),
+                    Label.Reach.NONE,
+                    new Label.Rest(other, rest)));
         }
     }
 
     /** A straight line, which texts avoid, most of all a decisive one. */
-    public void line(String cssClass, double x, double y, double endX, double endY, boolean decisive) {
-        path(cssClass, "M" + number(x) + " " + number(y) + "L" + number(endX) + " " + number(endY), "");
+    public void line(
+            String cssClass, double x, double y, double endX, double endY, boolean decisive) {
+        path(
+                cssClass,
+                "M" + number(x) + " " + number(y) + "L" + number(endX) + " " + number(endY),
+                "");
         layout.keepClear(x, y, endX, endY, decisive);
     }
 
@@ -112,7 +130,9 @@ public final class SvgCanvas {
         attribute("y", placed.y());
         out.append('>').append(escape(placed.words()));
         if (!label.rest().words().isEmpty()) {
-            out.append("<tspan class=\"").append(label.rest().lettering().cssClass()).append('"');
+            out.append("<tspan class=\"")
+                    .append(label.rest().lettering().cssClass())
+                    .append('"');
             attribute("dx", Label.GAP);
             out.append('>').append(escape(label.rest().words())).append("</tspan>");
         }
@@ -129,6 +149,13 @@ public final class SvgCanvas {
         out.append(' ').append(name).append("=\"").append(number(value)).append('"');
     }
 
+    /**
+     * A number with at most one decimal. More would be invisible, and each byte counts thousands of
+     * times.
+     */
+    public static String number(double value) {
+        return Digits.plain(Math.round(value * 10) / 10.0, 1);
+    }
 
     static String escape(String text) {
         return text.replace("&", "&amp;")

@@ -1,12 +1,12 @@
 package dev.anachron.picture.diagram;
 
-import dev.anachron.picture.label.Lettering;
-import dev.anachron.picture.label.Label;
 import static dev.anachron.picture.diagram.SvgCanvas.number;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.picture.label.Label;
+import dev.anachron.picture.label.Lettering;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +66,12 @@ record WholeLanes(SvgCanvas canvas, TimeScale scale, Highlights highlights) {
                 "M" + number(x) + " " + number(y) + "l-4.5 -8h9z",
                 operation.text());
         boolean room = x < OperationTimeline.RIGHT - 8 - Lettering.CALL.width(label);
-        canvas.label(Lettering.CALL.and(style), room ? "start" : "end", room ? x + 8 : x - 8, y - 1, Label.Reach.NEARBY, label);
+        canvas.label(
+                Lettering.CALL.and(style),
+                room ? "start" : "end",
+                room ? x + 8 : x - 8,
+                y - 1,
+                Label.Reach.NEARBY,
+                label);
     }
 }

@@ -11,7 +11,13 @@ import java.util.List;
  * @param rest follows it in another look
  */
 public record Label(
-        Lettering lettering, String anchor, double x, double y, List<String> wordings, Reach reach, Rest rest) {
+        Lettering lettering,
+        String anchor,
+        double x,
+        double y,
+        List<String> wordings,
+        Reach reach,
+        Rest rest) {
     /** The space before the rest. */
     public static final double GAP = 8;
 
@@ -40,7 +46,8 @@ public record Label(
     }
 
     double width(String words) {
-        return lettering.width(words) + (rest.words.isEmpty() ? 0 : GAP + rest.lettering.width(rest.words));
+        return lettering.width(words)
+                + (rest.words.isEmpty() ? 0 : GAP + rest.lettering.width(rest.words));
     }
 
     /** The distance from its left edge to its anchor. */

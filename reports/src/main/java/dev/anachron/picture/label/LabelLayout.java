@@ -1,6 +1,7 @@
 package dev.anachron.picture.label;
 
 import dev.anachron.picture.label.Label.Reach;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,12 +44,20 @@ public final class LabelLayout {
 
     private record Line(double x, double y, double endX, double endY, int weight) {
         boolean crosses(Box box) {
-            if (!overlap(box, new Box(Math.min(x, endX), Math.min(y, endY), Math.abs(endX - x), Math.abs(endY - y)), 2)) {
+            if (!overlap(
+                    box,
+                    new Box(
+                            Math.min(x, endX),
+                            Math.min(y, endY),
+                            Math.abs(endX - x),
+                            Math.abs(endY - y)),
+                    2)) {
                 return false;
             }
             // The line passes if the corners lie on both of its sides.
             double middle = side(box.x() + box.width() / 2, box.y() + box.height() / 2);
-            double extent = Math.abs(endY - y) * (box.width() / 2 + 2) + Math.abs(endX - x) * (box.height() / 2 + 1);
+            double extent = Math.abs(endY - y) * (box.width() / 2 + 2)
+                    + Math.abs(endX - x) * (box.height() / 2 + 1);
             return Math.abs(middle) < extent;
         }
 
@@ -56,7 +65,6 @@ public final class LabelLayout {
             return (endX - x) * (atY - y) - (endY - y) * (atX - x);
         }
     }
-
 
     public LabelLayout(double width, double height) {
         this.width = width;
@@ -80,7 +88,8 @@ public final class LabelLayout {
         labels.stream()
                 .sorted(Comparator.comparing((Label one) -> one.reach().floats())
                         .thenComparing(one -> one.reach().x() > 0)
-                        .thenComparingDouble(one -> one.reach().floats() ? -one.lettering().size() : 0))
+                        .thenComparingDouble(
+                                one -> one.reach().floats() ? -one.lettering().size() : 0))
                 .toList()
                 .forEach(label -> place(label).ifPresent(placed::add));
         return placed;
@@ -121,12 +130,12 @@ public final class LabelLayout {
         return label.reach().floats() ? gap + lift + shift / 20 : shift / 4;
     }
 
-
     private Box box(Label label, String words, double shiftX, double shiftY) {
         double length = label.width(words);
         double size = label.lettering().size();
         double last = Math.min(width, label.reach().right()) - length;
-        double left = Math.max(label.reach().left(), Math.min(last, label.x() - label.before(length) + shiftX));
+        double left = Math.max(
+                label.reach().left(), Math.min(last, label.x() - label.before(length) + shiftX));
         return new Box(left, Math.max(0, label.y() - ASCENT * size + shiftY), length, size);
     }
 
@@ -138,7 +147,10 @@ public final class LabelLayout {
 
     /** A text that only moves sideways belongs on its bar. For any other a bar is worse than a line. */
     private double covering(Box box, Reach reach) {
-        int crossed = lines.stream().filter(line -> line.crosses(box)).mapToInt(Line::weight).sum();
+        int crossed = lines.stream()
+                .filter(line -> line.crosses(box))
+                .mapToInt(Line::weight)
+                .sum();
         boolean onBar = reach.floats() && bars.stream().anyMatch(bar -> overlap(box, bar, 0));
         return CROSSING * (crossed + (onBar ? 3 : 0));
     }

@@ -1,6 +1,5 @@
 package dev.anachron.picture.label;
 
-
 /** The look of a text: its classes in the page's style sheet, and the size and weight that they give it. */
 public record Lettering(String cssClass, double size, boolean bold) {
     public static final Lettering MUTED = new Lettering("m", 13, false);

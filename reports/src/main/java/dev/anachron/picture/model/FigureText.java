@@ -59,7 +59,8 @@ final class FigureText {
             ways.ways().forEach(this::link);
         } else if (series instanceof Series.Labels labels) {
             head("labels", series, "");
-            labels.labels().forEach(one -> line("  " + number(one.y()) + " \"" + one.words() + "\""));
+            labels.labels()
+                    .forEach(one -> line("  " + number(one.y()) + " \"" + one.words() + "\""));
         } else if (series instanceof Series.Rug rug) {
             head("rug", series, rug.edge().name().toLowerCase(Locale.ROOT));
             rug.at().forEach(at -> line("  " + number(at)));

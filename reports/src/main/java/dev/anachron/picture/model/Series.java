@@ -239,7 +239,9 @@ public sealed interface Series {
             return new Labels(
                     name,
                     role,
-                    labels.stream().map(one -> new Label(one.y * factor, one.words)).toList());
+                    labels.stream()
+                            .map(one -> new Label(one.y * factor, one.words))
+                            .toList());
         }
     }
 

@@ -1,11 +1,10 @@
 package dev.anachron.picture.render;
 
 import dev.anachron.picture.label.Box;
-import org.jspecify.annotations.Nullable;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series.Shape;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A figure with the position of every element, in design units: {@value #WIDTH} of them across, y
@@ -36,7 +35,6 @@ record Drawing(
     /** A place. */
     record At(double x, double y) {}
 
-
     /** A labelled position on an axis. */
     record Tick(double at, String label) {}
 
@@ -53,7 +51,11 @@ record Drawing(
      * @param muted whether it is pale
      * @param role its colour; null for that of other texts
      */
-    record Look(double size, boolean bold, boolean muted, @Nullable Role role) {
+    record Look(
+            double size,
+            boolean bold,
+            boolean muted,
+            @Nullable Role role) {
         Look(double size, boolean bold, boolean muted) {
             this(size, bold, muted, null);
         }

@@ -1,10 +1,9 @@
 package dev.anachron.picture.render;
 
-import java.util.Locale;
-import dev.anachron.picture.label.Lettering;
-import dev.anachron.picture.label.LabelLayout;
-import dev.anachron.picture.label.Label;
 import dev.anachron.picture.label.Box;
+import dev.anachron.picture.label.Label;
+import dev.anachron.picture.label.LabelLayout;
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Series;
@@ -16,6 +15,7 @@ import dev.anachron.picture.render.Drawing.Tick;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
 
 /**
@@ -74,7 +74,10 @@ final class Layout {
         return new Drawing(
                 height,
                 plot,
-                ticks(figure.x(), (int) Math.min(10, width / TICK_ROOM), f -> plot.x() + f * plot.width()),
+                ticks(
+                        figure.x(),
+                        (int) Math.min(10, width / TICK_ROOM),
+                        f -> plot.x() + f * plot.width()),
                 apart(ticks(figure.y(), 7, f -> plot.bottom() - f * plot.height())),
                 legible(),
                 List.copyOf(inks.inks()),
@@ -176,7 +179,8 @@ final class Layout {
     private static List<Tick> apart(List<Tick> ticks) {
         List<Tick> kept = new ArrayList<>();
         for (Tick tick : ticks) {
-            if (kept.isEmpty() || Math.abs(tick.at() - kept.get(kept.size() - 1).at()) >= Drawing.TICK_SIZE) {
+            if (kept.isEmpty()
+                    || Math.abs(tick.at() - kept.get(kept.size() - 1).at()) >= Drawing.TICK_SIZE) {
                 kept.add(tick);
             }
         }
@@ -196,8 +200,11 @@ final class Layout {
                             List.of(text.words()),
                             Label.Reach.NONE,
                             Label.Rest.NONE))
-                    .ifPresent(one -> placed.add(
-                            new Text(text.words(), new At(one.x(), text.at().y()), text.anchor(), text.look())));
+                    .ifPresent(one -> placed.add(new Text(
+                            text.words(),
+                            new At(one.x(), text.at().y()),
+                            text.anchor(),
+                            text.look())));
         }
         return List.copyOf(placed);
     }

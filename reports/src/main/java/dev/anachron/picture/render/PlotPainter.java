@@ -39,7 +39,6 @@ final class PlotPainter {
     private static final Color GRID = new Color(0xE2, 0xE2, 0xE2);
     private static final Color LINE = new Color(0x77, 0x77, 0x77);
     private static final Color BAND = new Color(0x22, 0x22, 0x22, 20);
-    
 
     private final Drawing drawing;
     private final XYPlot plot = new XYPlot();

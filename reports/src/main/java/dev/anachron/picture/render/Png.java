@@ -1,9 +1,8 @@
 package dev.anachron.picture.render;
 
-import java.awt.image.DataBufferInt;
-import dev.anachron.picture.model.Role;
 import dev.anachron.picture.label.Box;
 import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.model.Role;
 import dev.anachron.picture.render.Drawing.Text;
 
 import java.awt.BasicStroke;
@@ -13,6 +12,7 @@ import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.awt.geom.Line2D;
 import java.awt.image.BufferedImage;
+import java.awt.image.DataBufferInt;
 import java.lang.ref.WeakReference;
 import java.util.function.Consumer;
 

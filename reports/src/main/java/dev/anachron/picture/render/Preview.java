@@ -43,5 +43,4 @@ public final class Preview {
         }
         return y;
     }
-
 }

@@ -8,6 +8,7 @@ import dev.anachron.picture.render.Drawing.Anchor;
 import dev.anachron.picture.render.Drawing.At;
 import dev.anachron.picture.render.Drawing.Look;
 import dev.anachron.picture.render.Drawing.Text;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +32,8 @@ final class SideLabels {
     SideLabels(Figure figure, double room) {
         for (Series series : figure.series()) {
             if (series instanceof Series.Labels some) {
-                some.labels().forEach(one -> labels.add(new Label(some.role(), one.y(), one.words())));
+                some.labels()
+                        .forEach(one -> labels.add(new Label(some.role(), one.y(), one.words())));
             }
         }
         size = labels.isEmpty() ? SIZE : Math.min(SIZE, Math.max(1, room - GAP) / widest());
@@ -44,7 +46,10 @@ final class SideLabels {
 
     /** The greatest width of a label of size 1. */
     private double widest() {
-        return labels.stream().mapToDouble(label -> TextWidth.of(label.words, 1)).max().orElse(0);
+        return labels.stream()
+                .mapToDouble(label -> TextWidth.of(label.words, 1))
+                .max()
+                .orElse(0);
     }
 
     void place(Place place, List<Text> texts, List<Drawing.Ink> leads) {

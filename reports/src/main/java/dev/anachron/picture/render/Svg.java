@@ -1,11 +1,11 @@
 package dev.anachron.picture.render;
 
-import dev.anachron.picture.label.Box;
-import dev.anachron.picture.model.Role;
 import dev.anachron.base.Digits;
+import dev.anachron.picture.label.Box;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Palette;
+import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series.Shape;
 import dev.anachron.picture.render.Drawing.At;
 import dev.anachron.picture.render.Drawing.Text;

@@ -1,6 +1,7 @@
 package dev.anachron.picture.render;
 
 import dev.anachron.picture.label.Glyphs;
+
 import java.util.ArrayList;
 import java.util.List;
 

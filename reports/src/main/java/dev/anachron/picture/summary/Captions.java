@@ -189,7 +189,9 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
         if (text.length() <= LONGEST_VALUE) {
             return text;
         }
-        int siblings = values.get(0) instanceof Value.Siblings several ? several.values().size() : values.size();
+        int siblings = values.get(0) instanceof Value.Siblings several
+                ? several.values().size()
+                : values.size();
         int items = Value.items(values.get(0)).size();
         return siblings > 1 ? siblings + " values" : items > 1 ? items + " items" : "a long value";
     }

@@ -1,8 +1,8 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.spi.Spelling;
 import dev.anachron.base.SimTime;
 import dev.anachron.player.Film;
+import dev.anachron.spi.Spelling;
 import dev.anachron.trace.FaultType;
 
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.base.Digits;
-import dev.anachron.base.Version;
 import dev.anachron.base.Command;
+import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.base.Version;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -273,7 +273,7 @@ final class FilmRecords {
                         Math.min(until, toNanos),
                         recording.values(word),
                         film.words().get((int) word),
- recording.versions(holding.version().get(row)).newest()));
+                        recording.versions(holding.version().get(row)).newest()));
             }
         }
         return held;

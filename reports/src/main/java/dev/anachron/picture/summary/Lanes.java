@@ -1,6 +1,5 @@
 package dev.anachron.picture.summary;
 
-import java.util.function.Predicate;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
 import dev.anachron.player.NodeStates;
@@ -11,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -31,8 +31,14 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
 
     private static final double CLOSE = 0.88;
 
-    static Lanes of(FilmRecords records, KeyEvents keyEvents, Predicate<Integer> shown, double top, double widest) {
-        List<Integer> parties = parties(records, keyEvents).stream().filter(shown).toList();
+    static Lanes of(
+            FilmRecords records,
+            KeyEvents keyEvents,
+            Predicate<Integer> shown,
+            double top,
+            double widest) {
+        List<Integer> parties =
+                parties(records, keyEvents).stream().filter(shown).toList();
         double step = parties.size() > MANY ? widest * CLOSE : widest;
         Set<Integer> beyond = beyond(records, keyEvents, parties);
         List<Integer> near =

@@ -1,23 +1,20 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.picture.label.Label;
-import java.util.TreeSet;
-import java.util.Set;
-import dev.anachron.picture.label.Lettering;
 import dev.anachron.base.Command;
 import dev.anachron.picture.diagram.SvgCanvas;
-import dev.anachron.picture.render.TextWidth;
+import dev.anachron.picture.label.Label;
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.picture.summary.FilmRecords.DrawnMessage;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Draws the messages of the story. */
 final class MessageArrows {
-    
+
     private static final double HEAD = 9;
 
     /** More messages between nodes would be unreadable. */
@@ -229,7 +226,6 @@ final class MessageArrows {
                 && keyEvents.subject().kind().ofRequest();
     }
 
-
     private void label(
             DrawnOperation call,
             DrawnMessage message,
@@ -246,7 +242,8 @@ final class MessageArrows {
                 : words(call, message);
         boolean numbered = message.from() == call.client() ? !call.locks() : call.locks();
         boolean asks = message.from() == call.client();
-        String version = asks && !call.read() ? records.numbered(call.operation().version()) : "";
+        String version =
+                asks && !call.read() ? records.numbered(call.operation().version()) : "";
         if (bare.isEmpty() || (narrow && !wrong)) {
             return;
         }
@@ -285,7 +282,6 @@ final class MessageArrows {
         boolean sum = call.adds() && !call.result().isEmpty();
         return call.read() ? Captions.found(call) : sum ? "done: " + call.result() : "done";
     }
-
 
     private void cross(double x, double y) {
         String at = SvgCanvas.number(x - 4) + " " + SvgCanvas.number(y - 4);

@@ -1,6 +1,5 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.picture.chart.queue.QueueChart;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.explain.Claim;
@@ -8,9 +7,9 @@ import dev.anachron.explain.Copy;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Step;
 import dev.anachron.picture.chart.Windows;
+import dev.anachron.picture.chart.queue.QueueChart;
 import dev.anachron.report.Judged;
-import dev.anachron.trace.WaitingRequests;
-import java.util.Arrays;
+
 import java.util.List;
 
 /** The cause that a story has found, if the messages and values of a picture do not show it. */
@@ -47,7 +46,8 @@ public sealed interface PictureCause {
                     .map(claim -> queue(judged, ((Path.Queue) claim).node()))
                     .orElse(NONE);
         }
-        boolean leaderless = judged.dossier().parts().stream().anyMatch(part -> WriteOrder.of(part).leaderless());
+        boolean leaderless = judged.dossier().parts().stream()
+                .anyMatch(part -> WriteOrder.of(part).leaderless());
         List<Claim> claims = leaderless ? judged.claims(finding) : List.of();
         return claims.stream().anyMatch(Copy.Outnumbered.class::isInstance)
                 ? new Versions(claims.stream().anyMatch(Step.Clock.class::isInstance))

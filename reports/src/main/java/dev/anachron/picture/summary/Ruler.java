@@ -1,10 +1,9 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.picture.label.Label;
-import dev.anachron.picture.label.Lettering;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.diagram.SvgCanvas;
-import dev.anachron.picture.render.TextWidth;
+import dev.anachron.picture.label.Label;
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
 
@@ -14,6 +13,7 @@ import java.util.List;
 record Ruler(SvgCanvas canvas, Film film, double left, double right) {
     /** The greatest distance of a name from its fault. */
     private static final double NAME_REACH = 160;
+
     private static final double TAPE = 18;
 
     /** Marks closer than this are drawn as one. */

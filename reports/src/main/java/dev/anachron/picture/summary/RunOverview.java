@@ -1,17 +1,16 @@
 package dev.anachron.picture.summary;
 
+import dev.anachron.base.Digits;
+import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.label.Box;
 import dev.anachron.picture.label.Label;
-import dev.anachron.base.Digits;
-import java.util.Collections;
 import dev.anachron.picture.label.Lettering;
-import dev.anachron.picture.diagram.SvgCanvas;
-import dev.anachron.picture.render.TextWidth;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
 import dev.anachron.picture.summary.PictureSubject.Silence;
 import dev.anachron.player.Film;
 import dev.anachron.player.NodeStates;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The whole run with a line for each party: when clients got answers, who led, and what was broken.
  */
 final class RunOverview {
-    
+
     private static final double TAPE = 18;
     private static final int CLIENTS_AT_MOST = 3;
     private static final int NODES_AT_MOST = 7;
@@ -203,7 +202,8 @@ final class RunOverview {
             canvas.text(Lettering.BIG, "start", 0, at + 4.5, records.name(party));
             if (records.isClient(party)) {
                 drawAnswers(party, at);
-            } else if (records.cause() instanceof PictureCause.Queue queue && queue.node().equals(records.name(party))) {
+            } else if (records.cause() instanceof PictureCause.Queue queue
+                    && queue.node().equals(records.name(party))) {
                 drawQueue(queue, at);
             } else {
                 Candidacies.of(records.film(), party)
@@ -211,7 +211,7 @@ final class RunOverview {
                         .forEach(bid -> drawBar(
                                 "has",
                                 Lettering.MUTED,
- bid.fromNanos(),
+                                bid.fromNanos(),
                                 bid.toNanos(),
                                 at,
                                 List.of("asks for votes")));
@@ -248,10 +248,12 @@ final class RunOverview {
     private void drawQueue(PictureCause.Queue queue, double at) {
         int most = Collections.max(queue.lengths());
         double ground = at + half + 4;
-        StringBuilder area = new StringBuilder("M" + SvgCanvas.number(left) + " " + SvgCanvas.number(ground));
+        StringBuilder area =
+                new StringBuilder("M" + SvgCanvas.number(left) + " " + SvgCanvas.number(ground));
         for (int window = 0; window < queue.lengths().size(); window++) {
             area.append('V')
-                    .append(SvgCanvas.number(ground - (step - 4) * queue.lengths().get(window) / most))
+                    .append(SvgCanvas.number(
+                            ground - (step - 4) * queue.lengths().get(window) / most))
                     .append('H')
                     .append(SvgCanvas.number(ruler.x(queue.windows().toNanos(window))));
         }
@@ -270,7 +272,12 @@ final class RunOverview {
         double to = ruler.x(silence.toNanos());
         canvas.rect("wrong", new Box(from, at - half, to - from, 2 * half), "");
         List<String> texts = texts(silence);
-        canvas.text(Lettering.BOLD.and("on"), "middle", (from + to) / 2, at + 4.5, fitting(texts, to - from));
+        canvas.text(
+                Lettering.BOLD.and("on"),
+                "middle",
+                (from + to) / 2,
+                at + 4.5,
+                fitting(texts, to - from));
     }
 
     private static List<String> texts(Silence silence) {

@@ -1,27 +1,25 @@
 package dev.anachron.picture.summary;
 
+import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.label.Box;
 import dev.anachron.picture.label.Label;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.Map;
 import dev.anachron.picture.label.Lettering;
-import dev.anachron.picture.diagram.SvgCanvas;
-import dev.anachron.picture.render.TextWidth;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
 import dev.anachron.picture.summary.FilmRecords.Held;
 import dev.anachron.picture.summary.PictureSubject.Feat;
 import dev.anachron.player.Film;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Draws the state of each party during the panels, as a bar with text. */
 final class StateBars {
-    
 
     private final FilmRecords records;
     private final KeyEvents keyEvents;
@@ -30,7 +28,6 @@ final class StateBars {
     private final Lanes lanes;
     private final double half;
 
-    
     /** By party, the stretches of its lane that are covered. */
     private final Map<Integer, List<Box>> covered = new TreeMap<>();
 
@@ -132,7 +129,12 @@ final class StateBars {
                 covered.computeIfAbsent(party, unused -> new ArrayList<>());
                 String word = FaultLabels.state(fault);
                 if (to - from > Lettering.BOLD.width(word)) {
-                    canvas.text(Lettering.BOLD.and("halo"), "middle", (from + to) / 2, lanes.of(party) - 8, word);
+                    canvas.text(
+                            Lettering.BOLD.and("halo"),
+                            "middle",
+                            (from + to) / 2,
+                            lanes.of(party) - 8,
+                            word);
                 }
             }
         }
@@ -215,7 +217,12 @@ final class StateBars {
             words.stream()
                     .filter(text -> Lettering.BOLD.width(text) + 8 < Math.max(left, right))
                     .findFirst()
-                    .ifPresent(text -> canvas.text(style.and("halo"), after ? "start" : "end", after ? to + 5 : from - 5, y, text));
+                    .ifPresent(text -> canvas.text(
+                            style.and("halo"),
+                            after ? "start" : "end",
+                            after ? to + 5 : from - 5,
+                            y,
+                            text));
         }
     }
 
@@ -336,19 +343,26 @@ final class StateBars {
                 .orElse("");
     }
 
-    private void drawBar(State state, String late, double from, double to, int party, boolean stopped) {
+    private void drawBar(
+            State state, String late, double from, double to, int party, boolean stopped) {
         box(party, state.style(), from, to, "");
         if (stopped) {
             return; // the sign for the fault takes this place
         }
         String value = state.feat() == null ? Captions.brief(state.value()) : state.value();
         boolean wrong = state.feat() != null && !state.feat().wrong().isEmpty();
-        Lettering lettering = Lettering.BOLD.and(state.style().equals("leads") ? "on" : wrong ? "w over" : "over");
+        Lettering lettering = Lettering.BOLD.and(
+                state.style().equals("leads") ? "on" : wrong ? "w over" : "over");
         for (String text : texts(state, value, late)) {
             double spare = to - from - lettering.width(text) - 8;
             if (spare > 0) {
                 canvas.label(
-                        lettering, "middle", (from + to) / 2, lanes.of(party) + 4.5, Label.Reach.sideways(spare / 2), text);
+                        lettering,
+                        "middle",
+                        (from + to) / 2,
+                        lanes.of(party) + 4.5,
+                        Label.Reach.sideways(spare / 2),
+                        text);
                 break;
             }
         }
@@ -375,7 +389,9 @@ final class StateBars {
             case "leads" -> List.of("leads, " + has, has, value);
             case "believes" -> List.of("believes it leads, " + has, has, value);
             default ->
-                late.isEmpty() ? List.of(has + state.numbered(), has, value) : List.of(has + "; " + late, has, value);
+                late.isEmpty()
+                        ? List.of(has + state.numbered(), has, value)
+                        : List.of(has + "; " + late, has, value);
         };
     }
 }

@@ -1,9 +1,8 @@
 package dev.anachron.picture.summary;
 
+import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.label.Box;
 import dev.anachron.picture.label.Lettering;
-import dev.anachron.picture.diagram.SvgCanvas;
-import dev.anachron.picture.render.TextWidth;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Highlights;
 
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
  * The whole run in a few lines: the answers to clients, the wrong ones among them, and the faults.
  */
 final class Strip {
-    
+
     private static final double TALL = 18;
     private static final double FIRST = 26;
 
@@ -124,7 +123,8 @@ final class Strip {
             String told = keyEvents.subject().kind().ofRead()
                     ? clients.size() == 1 ? "is told" : "are told"
                     : "";
-            canvas.text(Lettering.MUTED, "start", Lettering.BIG.width(fitting) + 6, bottom - 4, told);
+            canvas.text(
+                    Lettering.MUTED, "start", Lettering.BIG.width(fitting) + 6, bottom - 4, told);
         }
         List<DrawnOperation> wrong =
                 drawMarks(records.calls().stream().filter(this::mine).toList(), bottom);
@@ -168,6 +168,11 @@ final class Strip {
         boolean inside = to - from > 2 * half;
         canvas.rect("wrong", new Box(from, bottom - TALL, to - from, TALL), "");
         double middle = inside ? (from + to) / 2 : to + half > right ? from - half : to + half;
-        canvas.text(inside ? Lettering.BOLD.and("on") : Lettering.BOLD.and("w"), "middle", middle, bottom - 4.5, text);
+        canvas.text(
+                inside ? Lettering.BOLD.and("on") : Lettering.BOLD.and("w"),
+                "middle",
+                middle,
+                bottom - 4.5,
+                text);
     }
 }

@@ -1,19 +1,18 @@
 package dev.anachron.picture.summary;
 
-import dev.anachron.picture.label.Box;
-import dev.anachron.picture.label.Label;
-import java.util.TreeSet;
-import java.util.Set;
-import dev.anachron.picture.label.Lettering;
 import dev.anachron.picture.diagram.SvgCanvas;
 import dev.anachron.picture.diagram.TimeSpan;
-import dev.anachron.picture.render.TextWidth;
+import dev.anachron.picture.label.Box;
+import dev.anachron.picture.label.Label;
+import dev.anachron.picture.label.Lettering;
 import dev.anachron.picture.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
 import dev.anachron.player.Recording;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -27,7 +26,6 @@ import java.util.stream.Collectors;
 public record SummaryPicture(String wide, String narrow, String bare, List<Caption> captions) {
     public static final SummaryPicture NONE = new SummaryPicture("", "", "", List.of());
 
-    
     private static final double BARE = 230;
 
     /** The space beside a caption, for its number and a margin. */
@@ -37,8 +35,6 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
 
     /** Smaller errors of clocks are not mentioned. */
     private static final long CLOCK_NANOS = 1_000_000;
-
-    
 
     /** If at least this share of a client's operations are reads, or writes, its label says so. */
     private static final double MOST = 0.85;
@@ -60,7 +56,8 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
      *
      * @param asked whether the scenario's question is about the error
      */
-    public static SummaryPicture of(Recording recording, PictureSubject subject, PictureCause cause, boolean asked) {
+    public static SummaryPicture of(
+            Recording recording, PictureSubject subject, PictureCause cause, boolean asked) {
         FilmRecords records = new FilmRecords(recording, cause);
         KeyEvents keyEvents = KeyEvents.of(records, subject);
         if (subject.kind().ofWholeRun()) {
@@ -92,13 +89,15 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
     }
 
     /** The parties on whose lanes something happens, found by a draft with all lanes. */
-    private static Set<Integer> involved(FilmRecords records, KeyEvents keyEvents, List<Panel> panels) {
+    private static Set<Integer> involved(
+            FilmRecords records, KeyEvents keyEvents, List<Panel> panels) {
         SvgCanvas draft = new SvgCanvas();
         BrokenTimeAxis axis = BrokenTimeAxis.of(panels, 0, WIDE.width(), WIDE.gap());
         Lanes lanes = Lanes.of(records, keyEvents, party -> true, 0, WIDE.step());
         StateBars bars = new StateBars(records, keyEvents, draft, axis, lanes, WIDE.half());
         bars.draw();
-        MessageArrows arrows = new MessageArrows(records, keyEvents, draft, axis, lanes, bars, false);
+        MessageArrows arrows =
+                new MessageArrows(records, keyEvents, draft, axis, lanes, bars, false);
         arrows.draw();
         Set<Integer> involved = new TreeSet<>(bars.parties());
         involved.addAll(arrows.parties());
@@ -108,7 +107,8 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         return involved;
     }
 
-    private static String draw(FilmRecords records, KeyEvents keyEvents, Set<Integer> involved, Format format) {
+    private static String draw(
+            FilmRecords records, KeyEvents keyEvents, Set<Integer> involved, Format format) {
         SvgCanvas canvas = new SvgCanvas();
         List<Panel> panels = Panels.of(records, keyEvents);
         double left = left(records, format);
@@ -123,27 +123,30 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         boolean two = !format.narrow()
                 && panels.stream().anyMatch(one -> !fits(shortened(one, room), one, room));
         double first = top + (format.narrow() ? 44 : 48) + (alone ? 16 : 0) + (two ? LINE : 0);
-        Lanes lanes = Lanes.of(records, keyEvents, party -> involved.isEmpty() || involved.contains(party), first, format.step());
+        Lanes lanes = Lanes.of(
+                records,
+                keyEvents,
+                party -> involved.isEmpty() || involved.contains(party),
+                first,
+                format.step());
         double bottom = lanes.bottom() + format.half() + 6;
         canvas.open(
                 format.narrow() ? "scene narrow" : "scene wide",
                 format.width(),
                 bottom + 20,
                 label(panels));
-        magnify(
-                canvas,
-                strip,
-                panels,
-                new Box(left, top, format.width() - left, bottom - top));
+        magnify(canvas, strip, panels, new Box(left, top, format.width() - left, bottom - top));
         strip.draw();
         head(canvas, axis, top, format.narrow());
         StateBars enlarged = new StateBars(records, keyEvents, canvas, axis, lanes, format.half());
         enlarged.draw();
         names(canvas, records, keyEvents, lanes, format.narrow());
-        new MessageArrows(records, keyEvents, canvas, axis, lanes, enlarged, format.narrow()).draw();
+        new MessageArrows(records, keyEvents, canvas, axis, lanes, enlarged, format.narrow())
+                .draw();
         order(canvas, keyEvents, axis, lanes, format);
         for (int i = 0; i < panels.size(); i++) {
-            canvas.text(Lettering.MUTED,
+            canvas.text(
+                    Lettering.MUTED,
                     "middle",
                     axis.left().get(i) + axis.width() / 2,
                     bottom + 16,
@@ -205,8 +208,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
     }
 
     /** Connects the moments in the strip with the panels that enlarge them. */
-    private static void magnify(
-            SvgCanvas canvas, Strip strip, List<Panel> panels, Box box) {
+    private static void magnify(SvgCanvas canvas, Strip strip, List<Panel> panels, Box box) {
         double from = strip.x(panels.get(0).fromNanos()) - 2;
         double to = Math.max(from + 5, strip.x(panels.get(panels.size() - 1).toNanos()) + 2);
         double y = strip.bottom();
@@ -230,7 +232,12 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
                     "M" + SvgCanvas.number(x) + " " + SvgCanvas.number(top + 15)
                             + "a10 10 0 1 1 20 0a10 10 0 1 1 -20 0",
                     "");
-            canvas.text(Lettering.BOLD.and("on"), "middle", x + 10, top + 19.5, Integer.toString(i + 1));
+            canvas.text(
+                    Lettering.BOLD.and("on"),
+                    "middle",
+                    x + 10,
+                    top + 19.5,
+                    Integer.toString(i + 1));
             if (!narrow) {
                 caption(canvas, panel, x + 26, top + 20, axis.width() - CAPTION);
             }
@@ -242,7 +249,13 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         double room = width - cry(panel);
         if (fits(whole, panel, width)) {
             boolean big = Lettering.BIG.width(whole) <= room;
-            canvas.text(big ? Lettering.BIG : Lettering.BOLD, x, y, whole, (big ? Lettering.BIG : Lettering.BOLD).and("w"), panel.wrong());
+            canvas.text(
+                    big ? Lettering.BIG : Lettering.BOLD,
+                    x,
+                    y,
+                    whole,
+                    (big ? Lettering.BIG : Lettering.BOLD).and("w"),
+                    panel.wrong());
             return;
         }
         int end = whole.length();
@@ -252,7 +265,9 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         int cut = end <= 0 ? whole.length() : end;
         canvas.text(Lettering.BOLD, "start", x, y, whole.substring(0, cut));
         // What does not fit is in the picture, too.
-        String below = fits(whole.substring(cut).strip(), panel, width) ? whole.substring(cut).strip() : "";
+        String below = fits(whole.substring(cut).strip(), panel, width)
+                ? whole.substring(cut).strip()
+                : "";
         canvas.text(Lettering.BOLD, x, y + LINE, below, Lettering.BOLD.and("w"), panel.wrong());
     }
 
@@ -283,10 +298,21 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
             long error = records.clockError(party, moment(keyEvents));
             boolean clock = Math.abs(error) >= CLOCK_NANOS;
             double line = y + (clock ? -2.5 : 4.5);
-            canvas.text(Lettering.BIG, 0, line, name, Lettering.SMALL, narrow ? "" : role(records, keyEvents, party));
+            canvas.text(
+                    Lettering.BIG,
+                    0,
+                    line,
+                    name,
+                    Lettering.SMALL,
+                    narrow ? "" : role(records, keyEvents, party));
             if (clock) {
                 String text = (narrow ? "" : "clock ") + FaultLabels.span(Math.abs(error));
-                canvas.text(Lettering.SMALL, "start", 0, y + 13, text + (error > 0 ? " fast" : " slow"));
+                canvas.text(
+                        Lettering.SMALL,
+                        "start",
+                        0,
+                        y + 13,
+                        text + (error > 0 ? " fast" : " slow"));
             }
         });
         if (lanes.isCut() && !narrow) {

@@ -8,7 +8,6 @@ import dev.anachron.picture.model.Series;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -114,7 +113,8 @@ class ChartsTest {
                         """);
         assertThat(text)
                 .contains(
-                        "steps \"failed\" failed dashed\n", "steps \"timed out or given up\" indeterminate dashed\n");
+                        "steps \"failed\" failed dashed\n",
+                        "steps \"timed out or given up\" indeterminate dashed\n");
     }
 
     @Test

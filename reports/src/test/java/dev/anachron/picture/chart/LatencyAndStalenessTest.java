@@ -179,7 +179,8 @@ class LatencyAndStalenessTest {
                 .contains("points \"stale read\" violation diamond\n  4 1.5 !\n");
         assertThat(SampleStaleness.smallDistribution().text())
                 .endsWith("steps violation\n  0 33.333333\n  1500 0\n");
-        assertThat(SampleStaleness.byVariant(SampleRuns.report(steady("weak", 1), outage(new Pace.Scripted())))
+        assertThat(SampleStaleness.byVariant(
+                                SampleRuns.report(steady("weak", 1), outage(new Pace.Scripted())))
                         .orElseThrow()
                         .text())
                 .startsWith("title: Reads were stale only in weak, by up to 1.5 s\n")
@@ -195,7 +196,10 @@ class LatencyAndStalenessTest {
         Judged bounded = level(steady("bounded", 5), 500);
         Judged eventual = level(steady("eventual", 1), 4000);
         LatencyStalenessComparison comparison = new LatencyStalenessComparison();
-        assertThat(comparison.draw(SampleRuns.report(strong, bounded, eventual)).orElseThrow().text())
+        assertThat(comparison
+                        .draw(SampleRuns.report(strong, bounded, eventual))
+                        .orElseThrow()
+                        .text())
                 .startsWith("title: Fastest: eventual, 1 ms, up to 4 s stale. Slowest: bounded,")
                 .contains("symlog -0.5 .. 5000", "points first cross\n  400 0\n");
         assertThat(comparison.draw(SampleRuns.report(strong, eventual)))

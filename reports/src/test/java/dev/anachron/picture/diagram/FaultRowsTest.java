@@ -1,10 +1,10 @@
 package dev.anachron.picture.diagram;
 
-import dev.anachron.picture.label.Lettering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.picture.label.Lettering;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package dev.anachron.picture.render;
 
-import dev.anachron.picture.label.Box;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.anachron.picture.label.Box;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Role;

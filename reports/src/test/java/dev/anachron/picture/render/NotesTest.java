@@ -1,8 +1,8 @@
 package dev.anachron.picture.render;
 
-import dev.anachron.picture.label.Box;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.picture.label.Box;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series;
 import dev.anachron.picture.render.Drawing.Anchor;

@@ -1,6 +1,5 @@
 package dev.anachron.picture.render;
 
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.picture.chart.Charts;
@@ -12,6 +11,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -80,7 +80,8 @@ class PngTest {
         Figure figure = SampleStaleness.busy();
         ContactSheet sheet = new ContactSheet();
         sheet.add(List.of(SampleStaleness.small()));
-        ContactSheet.Slide slide = sheet.add(List.of(SampleStaleness.small(), figure)).get(1);
+        ContactSheet.Slide slide =
+                sheet.add(List.of(SampleStaleness.small(), figure)).get(1);
         BufferedImage grid = ImageIO.read(new ByteArrayInputStream(sheet.png()));
         assertThat(slide.png()).isEqualTo(Png.render(figure));
         assertThat(grid.getRGB(700, 100)).as("an empty cell").isEqualTo(0xFFFFFFFF);

@@ -10,6 +10,7 @@ import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,15 +1,15 @@
 package dev.anachron.load.knob;
 
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.load.Nearest;
 import dev.anachron.load.Problem;
 import dev.anachron.load.section.Limit;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -30,7 +30,10 @@ public final class KnobsReader {
             new Key("path", "The path of a value that the scenario has, for example faults.1.for."),
             new Key("label", "The words beside the knob."),
             new Key("range", "Both ends with their units, for example 250ms..8s."),
-            new Key("choices", Syntax.listOf(Syntax.any()), "The values to choose from, instead of a range."),
+            new Key(
+                    "choices",
+                    Syntax.listOf(Syntax.any()),
+                    "The values to choose from, instead of a range."),
             new Key("unit", "A word for what plain numbers count."));
 
     private static final List<String> KEYS = Key.names(DECLARED);

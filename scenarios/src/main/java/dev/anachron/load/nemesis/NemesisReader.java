@@ -1,8 +1,5 @@
 package dev.anachron.load.nemesis;
 
-import dev.anachron.load.yaml.Syntax.Defined;
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Latency;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
@@ -10,11 +7,14 @@ import dev.anachron.load.section.ClusterReader;
 import dev.anachron.load.section.LatencyReader;
 import dev.anachron.load.section.Limit;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Span;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import java.util.ArrayList;
@@ -30,24 +30,39 @@ public final class NemesisReader {
     private static final List<Key> SWARM = List.of(
             new Key("kinds", Syntax.flag(), "Whether each kind is switched on or off at random."),
             new Key("nodes", Syntax.oneOrMore(Syntax.single()), "Numbers of nodes to choose from."),
-            new Key("latency", Syntax.oneOrMore(Defined.LATENCY), "Latencies of the network to choose from."),
+            new Key(
+                    "latency",
+                    Syntax.oneOrMore(Defined.LATENCY),
+                    "Latencies of the network to choose from."),
             new Key("reads", "A range for the share of reads, for example 10%..90%."));
 
     public static final List<Key> DECLARED = List.of(
             new Key("from", "The moment at which faults begin."),
             new Key("havoc", "For how long faults are drawn."),
-            new Key("kinds", kindsSyntax(), "The kinds of faults: a list, or a map with their ranges."),
-            new Key("every", Defined.LATENCY, "The time from one fault to the next. Default: 500ms on average."),
+            new Key(
+                    "kinds",
+                    kindsSyntax(),
+                    "The kinds of faults: a list, or a map with their ranges."),
+            new Key(
+                    "every",
+                    Defined.LATENCY,
+                    "The time from one fault to the next. Default: 500ms on average."),
             new Key("lasts", "How long a fault lasts. Default: 100ms..2s."),
             new Key("at-once", "The greatest number of faults at the same time. Default: 2."),
-            new Key("survivors", Syntax.suggesting(List.of(Nemesis.MAJORITY, Nemesis.ONE)), "How many nodes are always up and connected: majority, one or a number."),
-            new Key("heal", Syntax.oneOf(HEALED), "Whether all nodes are healed at the end, or only a majority."),
-            new Key("converge-within", "Expects the nodes to agree this soon after the last fault."),
+            new Key(
+                    "survivors",
+                    Syntax.suggesting(List.of(Nemesis.MAJORITY, Nemesis.ONE)),
+                    "How many nodes are always up and connected: majority, one or a number."),
+            new Key(
+                    "heal",
+                    Syntax.oneOf(HEALED),
+                    "Whether all nodes are healed at the end, or only a majority."),
+            new Key(
+                    "converge-within",
+                    "Expects the nodes to agree this soon after the last fault."),
             new Key("swarm", Syntax.keys(SWARM), "Draws parts of the set-up, too."));
 
     public static final List<String> KEYS = Key.names(DECLARED);
-
-    
 
     private static final Latency EVERY = Latency.exponential(500 * SimTime.MILLI, 0);
     private static final Span LASTS = new Span(100 * SimTime.MILLI, 2 * SimTime.SECOND);
@@ -151,14 +166,19 @@ public final class NemesisReader {
 
     private static Syntax kindsSyntax() {
         List<Key> kinds = NemesisKind.ALL.stream()
-                .map(kind -> new Key(kind.name(), Syntax.keys(keys(kind)), "The ranges of this fault."))
+                .map(kind ->
+                        new Key(kind.name(), Syntax.keys(keys(kind)), "The ranges of this fault."))
                 .toList();
-        return Syntax.either(Syntax.oneOrMore(Syntax.oneOf(NemesisKind.names())), Syntax.keys(kinds));
+        return Syntax.either(
+                Syntax.oneOrMore(Syntax.oneOf(NemesisKind.names())), Syntax.keys(kinds));
     }
 
     private static List<Key> keys(NemesisKind kind) {
-        List<Key> keys = new ArrayList<>(List.of(new Key(Nemesis.LASTS, "How long this fault lasts: a range.")));
-        kind.dials().forEach(dial -> keys.add(new Key(dial.name(), "The range from which it is drawn.")));
+        List<Key> keys = new ArrayList<>(
+                List.of(new Key(Nemesis.LASTS, "How long this fault lasts: a range.")));
+        kind.dials()
+                .forEach(dial ->
+                        keys.add(new Key(dial.name(), "The range from which it is drawn.")));
         return keys;
     }
 

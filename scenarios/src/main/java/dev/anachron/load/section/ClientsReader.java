@@ -1,8 +1,5 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.yaml.Syntax.Defined;
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.client.ClientSettings;
@@ -16,10 +13,13 @@ import dev.anachron.client.SessionRules;
 import dev.anachron.client.StickyAfterWrite;
 import dev.anachron.client.WhenBehind;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
@@ -44,25 +44,56 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code clients:}. */
 public final class ClientsReader {
-    private static final List<Key> TIMED_ROUTING = List.of(
-            new Key(ReadPolicies.STICKY_AFTER_WRITE.name(), "How long after a write the client reads from the same node."));
+    private static final List<Key> TIMED_ROUTING = List.of(new Key(
+            ReadPolicies.STICKY_AFTER_WRITE.name(),
+            "How long after a write the client reads from the same node."));
 
     static final List<Key> DECLARED = List.of(
             new Key("name", "Its name. Nodes and clients share one set of names."),
             new Key("count", "A group of this many clients, which all behave like this one."),
-            new Key("sees", Syntax.oneOrMore(Syntax.single()), "The nodes that it may ask, the first one first. Default: all."),
-            new Key("workload", Defined.WORKLOAD, "The operations that it sends. Without a workload it only follows the script."),
+            new Key(
+                    "sees",
+                    Syntax.oneOrMore(Syntax.single()),
+                    "The nodes that it may ask, the first one first. Default: all."),
+            new Key(
+                    "workload",
+                    Defined.WORKLOAD,
+                    "The operations that it sends. Without a workload it only follows the script."),
             new Key("rate", "Operations per second on average, for example 50/s."),
             new Key("think", "The pause after each operation, instead of a rate. Default: 10ms."),
-            new Key(Consistency.KEY, Syntax.either(Syntax.single(), Syntax.keys(Consistency.DECLARED)), "The level of its reads, or of both: { reads: one, writes: all }."),
-            new Key("routing", Syntax.either(Syntax.oneOf(ReadPolicies.ALL.stream().map(ReadPolicy::name).toList()), Syntax.keys(TIMED_ROUTING)), "The node that it asks for a read. Default: leader."),
-            new Key("guarantee", Syntax.oneOf(words(Guarantee.values(), Guarantee::text)), "The guarantee that its session demands of every read."),
-            new Key("when-behind", Syntax.oneOf(words(WhenBehind.values(), WhenBehind::text)), "The node to ask if a replica is behind the session."),
-            new Key("optimistic", "For this long after its own write, it answers its reads from that write."),
-            new Key("markers", Syntax.oneOf(words(Markers.values(), Markers::text)), "How many markers its session keeps with several shards."),
+            new Key(
+                    Consistency.KEY,
+                    Syntax.either(Syntax.single(), Syntax.keys(Consistency.DECLARED)),
+                    "The level of its reads, or of both: { reads: one, writes: all }."),
+            new Key(
+                    "routing",
+                    Syntax.either(
+                            Syntax.oneOf(ReadPolicies.ALL.stream()
+                                    .map(ReadPolicy::name)
+                                    .toList()),
+                            Syntax.keys(TIMED_ROUTING)),
+                    "The node that it asks for a read. Default: leader."),
+            new Key(
+                    "guarantee",
+                    Syntax.oneOf(words(Guarantee.values(), Guarantee::text)),
+                    "The guarantee that its session demands of every read."),
+            new Key(
+                    "when-behind",
+                    Syntax.oneOf(words(WhenBehind.values(), WhenBehind::text)),
+                    "The node to ask if a replica is behind the session."),
+            new Key(
+                    "optimistic",
+                    "For this long after its own write, it answers its reads from that write."),
+            new Key(
+                    "markers",
+                    Syntax.oneOf(words(Markers.values(), Markers::text)),
+                    "How many markers its session keeps with several shards."),
             new Key("retry", "After this long without an answer it asks the next node."),
             new Key("backoff", "The longest random pause before it asks again."),
-            new Key("waits", Syntax.flag(), "Whether it waits for an answer when its next operation is due. Default: true."),
+            new Key(
+                    "waits",
+                    Syntax.flag(),
+                    "Whether it waits for an answer when its next operation is due. Default: true."),
             new Key("timeout", "After this long it gives an operation up. Default: 1s."));
 
     public static final List<String> KEYS = Key.names(DECLARED);

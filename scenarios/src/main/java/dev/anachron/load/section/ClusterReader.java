@@ -1,21 +1,21 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.load.yaml.Syntax.Defined;
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.fault.Targets;
 import dev.anachron.load.systems.SystemInPlace;
+import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.program.ProgramProtocol;
@@ -42,7 +42,10 @@ public final class ClusterReader {
     private static final String VERSIONS = "versions";
     private static final List<Key> DISK = List.of(
             new Key("write", Defined.LATENCY, "How long a write takes. Default: 300us."),
-            new Key("sync", Syntax.suggesting(List.of("always")), "always, or the interval at which the page cache is flushed. Default: always."));
+            new Key(
+                    "sync",
+                    Syntax.suggesting(List.of("always")),
+                    "always, or the interval at which the page cache is flushed. Default: always."));
 
     private static final List<Key> CLOCK = List.of(
             new Key("drift", "How much too fast the clocks run, for example 200ppm or -10%."),
@@ -51,17 +54,43 @@ public final class ClusterReader {
 
     static final List<Key> DECLARED = List.of(
             new Key("protocol", Defined.PROTOCOL, "The protocol of the nodes."),
-            new Key(SystemInPlace.KEY, Syntax.oneOf(SystemProfile.NAMES), "The profile of a real system, instead of a protocol."),
-            new Key("nodes", Syntax.oneOrMore(Syntax.single()), "The number of nodes (3 means n1 to n3), or a list of their names."),
-            new Key("shards", Syntax.any(), "The number of groups of nodes, or the nodes of each group by its name."),
-            new Key("routers", Syntax.listOf(Syntax.single()), "The names of nodes that find the shards for clients."),
+            new Key(
+                    SystemInPlace.KEY,
+                    Syntax.oneOf(SystemProfile.NAMES),
+                    "The profile of a real system, instead of a protocol."),
+            new Key(
+                    "nodes",
+                    Syntax.oneOrMore(Syntax.single()),
+                    "The number of nodes (3 means n1 to n3), or a list of their names."),
+            new Key(
+                    "shards",
+                    Syntax.any(),
+                    "The number of groups of nodes, or the nodes of each group by its name."),
+            new Key(
+                    "routers",
+                    Syntax.listOf(Syntax.single()),
+                    "The names of nodes that find the shards for clients."),
             new Key("settings", Defined.SETTINGS, "The settings of the protocol or system."),
-            new Key("clocks", Syntax.mapOf(Syntax.keys(CLOCK)), "Errors of clocks, by node or for all."),
-            new Key("handler-time", Defined.LATENCY, "How long a node works on a message or a timer. Default: 20us."),
-            new Key("handler-times", Syntax.mapOf(Defined.LATENCY), "The same for single types of messages."),
-            new Key("queue", "How many requests of clients may wait for a node. Default: any number."),
+            new Key(
+                    "clocks",
+                    Syntax.mapOf(Syntax.keys(CLOCK)),
+                    "Errors of clocks, by node or for all."),
+            new Key(
+                    "handler-time",
+                    Defined.LATENCY,
+                    "How long a node works on a message or a timer. Default: 20us."),
+            new Key(
+                    "handler-times",
+                    Syntax.mapOf(Defined.LATENCY),
+                    "The same for single types of messages."),
+            new Key(
+                    "queue",
+                    "How many requests of clients may wait for a node. Default: any number."),
             new Key("disk", Syntax.keys(DISK), "The disks of the nodes."),
-            new Key(VERSIONS, Syntax.mapOf(Syntax.keys(VersionsReader.DECLARED)), "Other versions of the nodes' software, by name."));
+            new Key(
+                    VERSIONS,
+                    Syntax.mapOf(Syntax.keys(VersionsReader.DECLARED)),
+                    "Other versions of the nodes' software, by name."));
 
     public static final List<String> KEYS = Key.names(DECLARED);
 
@@ -69,10 +98,6 @@ public final class ClusterReader {
 
     /** The key of a clock that every node has. */
     private static final String EVERY_NODE = "all";
-
-    
-
-    
 
     public static final int NODES_AT_MOST = Limit.NODES.most();
 

@@ -1,12 +1,11 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.client.ClientSettings.Levels;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.scenario.Setup.Cluster;
@@ -24,9 +23,8 @@ public final class Consistency {
     public static final String KEY = "consistency";
     public static final String READS = "reads";
     public static final String WRITES = "writes";
-    static final List<Key> DECLARED = List.of(
-            new Key(READS, "The level of reads."),
-            new Key(WRITES, "The level of writes."));
+    static final List<Key> DECLARED =
+            List.of(new Key(READS, "The level of reads."), new Key(WRITES, "The level of writes."));
 
     public static final List<String> KEYS = Key.names(DECLARED);
 

@@ -1,7 +1,5 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -9,10 +7,12 @@ import dev.anachron.fault.FaultKind.Arguments;
 import dev.anachron.fault.Filter;
 import dev.anachron.fault.process.Upgrade;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.TreeWriter;
@@ -46,7 +46,10 @@ public final class FaultsReader {
             new Key("term", "Only messages with this term or epoch."),
             new Key("key", "Only messages that read or write this object."),
             new Key("number", "Only the message with this id in the trace."),
-            new Key("except", Syntax.oneOrMore(Syntax.single()), "All messages but those with these ids."));
+            new Key(
+                    "except",
+                    Syntax.oneOrMore(Syntax.single()),
+                    "All messages but those with these ids."));
 
     public static final List<String> FILTER = Key.names(CONDITIONS);
 

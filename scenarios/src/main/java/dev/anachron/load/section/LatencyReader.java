@@ -1,17 +1,17 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.yaml.Syntax.Defined;
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Latency;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.measured.Fits;
 import dev.anachron.load.measured.MeasuredFiles;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.spi.Settings;
@@ -24,9 +24,11 @@ import java.util.Locale;
 public final class LatencyReader {
     private static final Key MEAN = new Key("mean", "The average duration.");
 
-    private static final List<Key> EXPONENTIAL = List.of(MEAN, new Key("floor", "The least duration."));
+    private static final List<Key> EXPONENTIAL =
+            List.of(MEAN, new Key("floor", "The least duration."));
 
-    private static final List<Key> NORMAL = List.of(MEAN, new Key("deviation", "The standard deviation."));
+    private static final List<Key> NORMAL =
+            List.of(MEAN, new Key("deviation", "The standard deviation."));
 
     private static final List<Key> LOGNORMAL = List.of(
             new Key("median", "Half of the durations are shorter."),
@@ -45,13 +47,25 @@ public final class LatencyReader {
             new Key("uniform", "A range, for example 1ms..3ms."),
             new Key("exponential", Syntax.keys(EXPONENTIAL), "An exponential distribution."),
             new Key("normal", Syntax.keys(NORMAL), "A normal distribution, cut off at zero."),
-            new Key("lognormal", Syntax.keys(LOGNORMAL), "A lognormal distribution: { median: 2ms, p99: 9ms }."),
+            new Key(
+                    "lognormal",
+                    Syntax.keys(LOGNORMAL),
+                    "A lognormal distribution: { median: 2ms, p99: 9ms }."),
             new Key("pareto", Syntax.keys(PARETO), "A Pareto distribution."),
-            new Key("mixture", Syntax.listOf(Syntax.keys(PART)), "One of several latencies, each with its share."),
+            new Key(
+                    "mixture",
+                    Syntax.listOf(Syntax.keys(PART)),
+                    "One of several latencies, each with its share."),
             new Key("sum", Syntax.listOf(Defined.LATENCY), "The sum of several latencies."),
             new Key("fit", Syntax.oneOf(Fits.NAMES), "A published distribution."),
-            new Key("in-turn", Syntax.listOf(Syntax.single()), "A duration, or never, for each message of a link in turn. The last one repeats."),
-            new Key(MeasuredFiles.KEY, Syntax.oneOrMore(Syntax.single()), "A list of measured durations, or a CSV file beside the scenario."));
+            new Key(
+                    "in-turn",
+                    Syntax.listOf(Syntax.single()),
+                    "A duration, or never, for each message of a link in turn. The last one repeats."),
+            new Key(
+                    MeasuredFiles.KEY,
+                    Syntax.oneOrMore(Syntax.single()),
+                    "A list of measured durations, or a CSV file beside the scenario."));
 
     public static final List<String> FORMS = Key.names(DECLARED);
 
@@ -176,8 +190,7 @@ public final class LatencyReader {
         List<Latency.Part> parts = new ArrayList<>();
         double sum = 0;
         for (Tree item : Fields.itemsOnly(value, "'mixture'", problems)) {
-            Fields fields =
-                    Fields.of(item, "a part of a mixture", Key.names(PART), problems);
+            Fields fields = Fields.of(item, "a part of a mixture", Key.names(PART), problems);
             Tree latency = fields == null ? null : fields.need("latency", "2ms");
             if (fields != null && latency != null) {
                 fields.need("share", "95%");

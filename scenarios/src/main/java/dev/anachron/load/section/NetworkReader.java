@@ -1,13 +1,13 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.measured.RoundTrips;
-import dev.anachron.load.yaml.Syntax.Defined;
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Latency;
+import dev.anachron.load.measured.RoundTrips;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.network.Topology;
@@ -24,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code network:}. */
 public final class NetworkReader {
-    private static final Key TYPES = new Key("types", Syntax.mapOf(Defined.LATENCY), "Latencies by type of message.");
-    private static final Key LOSS = new Key("loss", "The probability that a message is lost, for example 1%.");
+    private static final Key TYPES =
+            new Key("types", Syntax.mapOf(Defined.LATENCY), "Latencies by type of message.");
+    private static final Key LOSS =
+            new Key("loss", "The probability that a message is lost, for example 1%.");
 
     /** The keys for a single link. */
     private static final List<Key> LINK = List.of(
@@ -36,12 +38,27 @@ public final class NetworkReader {
             TYPES);
 
     static final List<Key> DECLARED = List.of(
-            new Key("latency", Defined.LATENCY, "How long a message travels, also between clients and nodes. Default: 1ms."),
-            new Key("regions", Syntax.mapOf(Syntax.oneOrMore(Syntax.single())), "The nodes and clients of each region: { eu: [n1, c1], us: [n2] }."),
-            new Key("between", Syntax.either(Syntax.oneOf(RoundTrips.NAMES), Syntax.mapOf(Defined.LATENCY)), "One-way latencies between regions, { eu-us: 40ms }, or the name of measured ones."),
-            new Key("remote", Defined.LATENCY, "The additional latency of a message that leaves its region."),
+            new Key(
+                    "latency",
+                    Defined.LATENCY,
+                    "How long a message travels, also between clients and nodes. Default: 1ms."),
+            new Key(
+                    "regions",
+                    Syntax.mapOf(Syntax.oneOrMore(Syntax.single())),
+                    "The nodes and clients of each region: { eu: [n1, c1], us: [n2] }."),
+            new Key(
+                    "between",
+                    Syntax.either(Syntax.oneOf(RoundTrips.NAMES), Syntax.mapOf(Defined.LATENCY)),
+                    "One-way latencies between regions, { eu-us: 40ms }, or the name of measured ones."),
+            new Key(
+                    "remote",
+                    Defined.LATENCY,
+                    "The additional latency of a message that leaves its region."),
             TYPES,
-            new Key("links", Syntax.mapOf(Syntax.either(Defined.LATENCY, Syntax.keys(LINK))), "Single links: n1->n2 is one way, n1-n2 both."),
+            new Key(
+                    "links",
+                    Syntax.mapOf(Syntax.either(Defined.LATENCY, Syntax.keys(LINK))),
+                    "Single links: n1->n2 is one way, n1-n2 both."),
             LOSS,
             new Key("fifo", Syntax.flag(), "Whether a link delivers in the order of sending."));
 

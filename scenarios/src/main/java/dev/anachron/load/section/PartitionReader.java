@@ -1,12 +1,12 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.fault.FaultKind.Arguments;
 import dev.anachron.fault.partition.Shaped;
 import dev.anachron.load.Nearest;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.network.Topology;
@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads the value of {@code partition:}. */
 final class PartitionReader {
     private static final List<Key> DIRECTION = List.of(
-            new Key("from", TargetsReader.syntax(), "The senders, for a partition in one direction."),
+            new Key(
+                    "from",
+                    TargetsReader.syntax(),
+                    "The senders, for a partition in one direction."),
             new Key("to", TargetsReader.syntax(), "The receivers."));
     private static final String LINKS = "links";
 
@@ -130,8 +133,8 @@ final class PartitionReader {
 
     /** The forms of a partition, for the schema. */
     static Syntax syntax() {
-        Key links = new Key(
-                LINKS, Syntax.oneOrMore(Syntax.single()), "Single links: [n1-n3, n2->n4].");
+        Key links =
+                new Key(LINKS, Syntax.oneOrMore(Syntax.single()), "Single links: [n1-n3, n2->n4].");
         return Syntax.either(
                 Syntax.oneOf(Shaped.SHAPES),
                 Syntax.listOf(TargetsReader.syntax()),

@@ -1,19 +1,18 @@
 package dev.anachron.load.section;
 
-import java.util.stream.Stream;
-import dev.anachron.load.nemesis.NemesisReader;
-import dev.anachron.load.yaml.Syntax.Defined;
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
-import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.knob.KnobsReader;
+import dev.anachron.load.nemesis.NemesisReader;
 import dev.anachron.load.variant.Parameters;
+import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the head of a scenario: its name, its question and its variants. */
@@ -35,15 +35,29 @@ public final class ScenarioReader {
 
     /** The keys of the head, which is the same for all variants. */
     private static final List<Key> HEAD = List.of(
-            new Key("name", "Letters, digits and - _ . only. It is part of the path of the result."),
+            new Key(
+                    "name",
+                    "Letters, digits and - _ . only. It is part of the path of the result."),
             new Key("question", "The question that the scenario answers, in one sentence."),
-            new Key(ToldReader.ANSWER, Syntax.any(), "The answer in sentences, with measured values in braces: {stale-reads}. By default it is derived from the run."),
+            new Key(
+                    ToldReader.ANSWER,
+                    Syntax.any(),
+                    "The answer in sentences, with measured values in braces: {stale-reads}. By default it is derived from the run."),
             new Key(ToldReader.ABOUT, "The measure or promise that the question is about."),
             new Key("story", "A paragraph for the reader."),
-            new Key(ToldReader.QUESTIONS, Syntax.oneOrMore(ToldReader.questionSyntax()), "Questions in which readers predict what happens."),
-            new Key("tags", Syntax.oneOrMore(Syntax.single()), "Words by which 'anachron list' finds the scenario."),
+            new Key(
+                    ToldReader.QUESTIONS,
+                    Syntax.oneOrMore(ToldReader.questionSyntax()),
+                    "Questions in which readers predict what happens."),
+            new Key(
+                    "tags",
+                    Syntax.oneOrMore(Syntax.single()),
+                    "Words by which 'anachron list' finds the scenario."),
             new Key("seed", "A whole number from which all randomness comes. Default: 1."),
-            new Key(LENIENT, Syntax.flag(), "Whether to run in spite of mistakes that earlier releases ran."));
+            new Key(
+                    LENIENT,
+                    Syntax.flag(),
+                    "Whether to run in spite of mistakes that earlier releases ran."));
 
     /** The keys that variants cannot change. */
     private static final List<String> FIXED = List.of(
@@ -63,28 +77,61 @@ public final class ScenarioReader {
     /** The keys that variants can change. */
     static final List<Key> SETUP = List.of(
             new Key("duration", "How long the run lasts, for example 10s."),
-            new Key("cluster", Syntax.keys(ClusterReader.DECLARED), "The nodes and their protocol."),
-            new Key("network", Syntax.keys(NetworkReader.DECLARED), "The links. Default: 1ms, no loss."),
-            new Key("clients", Syntax.listOf(Syntax.keys(ClientsReader.DECLARED)), "The clients, which send operations."),
-            new Key("script", Syntax.removable(Syntax.keys(ScriptReader.DECLARED)), "Single operations at exact moments."),
+            new Key(
+                    "cluster",
+                    Syntax.keys(ClusterReader.DECLARED),
+                    "The nodes and their protocol."),
+            new Key(
+                    "network",
+                    Syntax.keys(NetworkReader.DECLARED),
+                    "The links. Default: 1ms, no loss."),
+            new Key(
+                    "clients",
+                    Syntax.listOf(Syntax.keys(ClientsReader.DECLARED)),
+                    "The clients, which send operations."),
+            new Key(
+                    "script",
+                    Syntax.removable(Syntax.keys(ScriptReader.DECLARED)),
+                    "Single operations at exact moments."),
             new Key("faults", Syntax.removable(Defined.FAULT), "The faults, each with its moment."),
             new Key("nemesis", Syntax.keys(NemesisReader.DECLARED), "Draws faults from the seed."),
-            new Key("expect", Defined.EXPECT, "Promises that must hold or break, and bounds for measures. They decide the exit code."),
-            new Key("published", Defined.PUBLISHED, "Numbers from the literature, to compare with."));
+            new Key(
+                    "expect",
+                    Defined.EXPECT,
+                    "Promises that must hold or break, and bounds for measures. They decide the exit code."),
+            new Key(
+                    "published",
+                    Defined.PUBLISHED,
+                    "Numbers from the literature, to compare with."));
 
     /** The keys that name, describe and select variants. */
     private static final List<Key> SELECTION = List.of(
-            new Key("base", "The name of the scenario as written, beside its variants. Default: base."),
+            new Key(
+                    "base",
+                    "The name of the scenario as written, beside its variants. Default: base."),
             new Key(BASE_STORY, "What the scenario as written does, in a sentence."),
-            new Key(Parameters.KEY, Syntax.mapOf(Syntax.mapOf(Syntax.mapOf(Syntax.any()))), "Choices that --set takes by name. Each choice is a map of paths and values."),
-            new Key(KnobsReader.KEY, Syntax.listOf(Syntax.keys(KnobsReader.DECLARED)), "The settings that readers of the report can change."),
+            new Key(
+                    Parameters.KEY,
+                    Syntax.mapOf(Syntax.mapOf(Syntax.mapOf(Syntax.any()))),
+                    "Choices that --set takes by name. Each choice is a map of paths and values."),
+            new Key(
+                    KnobsReader.KEY,
+                    Syntax.listOf(Syntax.keys(KnobsReader.DECLARED)),
+                    "The settings that readers of the report can change."),
             new Key("run", Syntax.oneOrMore(Syntax.single()), "The variants to run. Default: all."),
-            new Key(WrittenFor.SURVIVES, Syntax.oneOrMore(Syntax.single()), "Changes after which the answer is still true."),
+            new Key(
+                    WrittenFor.SURVIVES,
+                    Syntax.oneOrMore(Syntax.single()),
+                    "Changes after which the answer is still true."),
             new Key(WrittenFor.KEY, "Fingerprints of the set-ups that the text is about."),
-            new Key("variants", Syntax.mapOf(Defined.VARIANT), "The same scenario with changes, by name. All run with the same seed."));
+            new Key(
+                    "variants",
+                    Syntax.mapOf(Defined.VARIANT),
+                    "The same scenario with changes, by name. All run with the same seed."));
 
     /** All top-level keys, in the order of the resolved file. */
-    static final List<Key> DECLARED = Stream.of(HEAD, SETUP, SELECTION).flatMap(List::stream).toList();
+    static final List<Key> DECLARED =
+            Stream.of(HEAD, SETUP, SELECTION).flatMap(List::stream).toList();
 
     public static final List<String> KEYS = Key.names(DECLARED);
 
@@ -266,5 +313,4 @@ public final class ScenarioReader {
         }
         return true;
     }
-
 }

@@ -14,6 +14,7 @@ import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.spi.Protocol;
 import dev.anachron.workload.WorkloadKind;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,7 +125,9 @@ public final class ScenarioSchema {
         return first.value().equals(second.value())
                 ? first
                 : new Key(
-                        first.name(), Syntax.either(first.value(), second.value()), first.meaning());
+                        first.name(),
+                        Syntax.either(first.value(), second.value()),
+                        first.meaning());
     }
 
     private static Syntax workload(List<WorkloadKind> kinds) {

@@ -1,7 +1,5 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
@@ -9,10 +7,12 @@ import dev.anachron.base.Value;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.load.Nearest;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Unicode;
@@ -38,24 +38,47 @@ public final class ScriptReader {
             new Key("read", "Reads an object: read: x."),
             new Key("write", Syntax.mapOf(Syntax.any()), "Writes a value: { x: 1 }."),
             new Key("add", Syntax.mapOf(Syntax.any()), "Adds to a counter: { likes: 1 }."),
-            new Key("cas", Syntax.mapOf(Syntax.any()), "Compares and sets: { x: [1, 2] } sets 2 if it is 1."),
-            new Key("put-if-absent", Syntax.mapOf(Syntax.any()), "Writes a value if there is none: { x: 1 }."),
+            new Key(
+                    "cas",
+                    Syntax.mapOf(Syntax.any()),
+                    "Compares and sets: { x: [1, 2] } sets 2 if it is 1."),
+            new Key(
+                    "put-if-absent",
+                    Syntax.mapOf(Syntax.any()),
+                    "Writes a value if there is none: { x: 1 }."),
             new Key("delete", "Deletes an object: delete: x."),
-            new Key("insert", Syntax.mapOf(Syntax.any()), "Puts an item into a set: { cart: milk }."),
-            new Key("remove", Syntax.mapOf(Syntax.any()), "Takes an item out of a set: { cart: milk }."),
+            new Key(
+                    "insert",
+                    Syntax.mapOf(Syntax.any()),
+                    "Puts an item into a set: { cart: milk }."),
+            new Key(
+                    "remove",
+                    Syntax.mapOf(Syntax.any()),
+                    "Takes an item out of a set: { cart: milk }."),
             new Key("acquire", "Asks for a lock."),
-            new Key(UNDER_LOCK, Syntax.mapOf(Syntax.any()), "Writes with the lock's token if the lease has not expired: { x: 1 }."),
+            new Key(
+                    UNDER_LOCK,
+                    Syntax.mapOf(Syntax.any()),
+                    "Writes with the lock's token if the lease has not expired: { x: 1 }."),
             new Key("release", "Gives a lock back."),
-            new Key(TRANSACTION, Syntax.oneOrMore(Syntax.single()), "Statements, for example [read a, write b=5]."));
+            new Key(
+                    TRANSACTION,
+                    Syntax.oneOrMore(Syntax.single()),
+                    "Statements, for example [read a, write b=5]."));
 
     private static final List<String> COMMANDS = Key.names(OPERATIONS);
     private static final String ASKS = "asks";
-    static final List<Key> DECLARED = Stream.of(List.of(
-            new Key("at", "The moment of the step, for example 1s."),
-            new Key("client", "The client that sends the operation.")), OPERATIONS, List.of(
-            new Key(Consistency.KEY, "The level of this operation."),
-            new Key(ASKS, "The node that the client asks first."),
-            new Key(CaptionsReader.KEY, "A caption for readers."))).flatMap(List::stream).toList();
+    static final List<Key> DECLARED = Stream.of(
+                    List.of(
+                            new Key("at", "The moment of the step, for example 1s."),
+                            new Key("client", "The client that sends the operation.")),
+                    OPERATIONS,
+                    List.of(
+                            new Key(Consistency.KEY, "The level of this operation."),
+                            new Key(ASKS, "The node that the client asks first."),
+                            new Key(CaptionsReader.KEY, "A caption for readers.")))
+            .flatMap(List::stream)
+            .toList();
 
     public static final List<String> KEYS = Key.names(DECLARED);
 

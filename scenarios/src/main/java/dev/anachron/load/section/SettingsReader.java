@@ -1,14 +1,14 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.yaml.Syntax.Defined;
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.base.Latency;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.spi.Setting;
@@ -59,7 +59,9 @@ final class SettingsReader {
                         one.name(),
                         syntax(one),
                         one.meaning()
-                                + (one.fallback().isEmpty() ? "" : " Default: " + one.fallback() + ".")))
+                                + (one.fallback().isEmpty()
+                                        ? ""
+                                        : " Default: " + one.fallback() + ".")))
                 .toList();
     }
 

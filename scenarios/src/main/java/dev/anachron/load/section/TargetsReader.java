@@ -1,10 +1,10 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.yaml.Syntax;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.fault.Targets;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Tree;
 
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
-import dev.anachron.load.Nearest;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Measure;
+import dev.anachron.load.Nearest;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -96,7 +96,8 @@ public final class ToldReader {
 
     /** The form of a question, for the schema. */
     static Syntax questionSyntax() {
-        return Syntax.keys(KEYS.stream().map(key -> new Key(key, Syntax.any(), "")).toList());
+        return Syntax.keys(
+                KEYS.stream().map(key -> new Key(key, Syntax.any(), "")).toList());
     }
 
     /** The scenario, reduced to the parts that {@link #read} returns. */
@@ -217,7 +218,8 @@ public final class ToldReader {
             problems.notice(
                     place,
                     Text.quoted(noun) + " is read as a noun, after the number of "
-                            + Text.quoted(variants.get(0)) + "; for the number of a variant, write {"
+                            + Text.quoted(variants.get(0))
+                            + "; for the number of a variant, write {"
                             + name + " of " + meant + "}");
         }
         return new Blank(name, variant == null ? "" : variant, noun);

@@ -1,12 +1,12 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.yaml.Syntax.Defined;
-import dev.anachron.load.yaml.Syntax;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.base.NodeId;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.Version;
@@ -27,7 +27,10 @@ final class VersionsReader {
     static final List<Key> DECLARED = List.of(
             new Key("protocol", Defined.PROTOCOL, "Default: the cluster's protocol."),
             new Key("settings", Defined.SETTINGS, "The settings that differ from the cluster's."),
-            new Key("nodes", Syntax.oneOrMore(Syntax.single()), "The nodes that start with this version."));
+            new Key(
+                    "nodes",
+                    Syntax.oneOrMore(Syntax.single()),
+                    "The nodes that start with this version."));
 
     private static final List<String> KEYS = Key.names(DECLARED);
 

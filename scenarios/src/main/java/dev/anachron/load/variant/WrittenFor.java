@@ -12,6 +12,7 @@ import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeWriter;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -87,7 +88,8 @@ public record WrittenFor(List<String> fingerprints) {
 
     /** The line for a file. */
     public String line() {
-        return KEY + ": " + text() + "  # delete this line if you rewrite the text for another set-up";
+        return KEY + ": " + text()
+                + "  # delete this line if you rewrite the text for another set-up";
     }
 
     private String text() {

@@ -4,6 +4,7 @@ import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
 import dev.anachron.load.yaml.Syntax.Defined;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -68,7 +69,9 @@ public final class JsonSchema {
         JsonArray words = new JsonArray();
         single.words()
                 .forEach(word -> words.add(
-                        NO_TEXT.matcher(word).matches() ? JsonValue.raw(word) : JsonValue.of(word)));
+                        NO_TEXT.matcher(word).matches()
+                                ? JsonValue.raw(word)
+                                : JsonValue.of(word)));
         if (single.only()) {
             words.add(JsonValue.NULL);
             schema.set("enum", words);
@@ -83,7 +86,8 @@ public final class JsonSchema {
     private static JsonObject keys(JsonObject schema, List<Key> keys) {
         JsonObject properties = typed(schema, "object").putObject("properties");
         for (Key key : keys) {
-            // Settings depend on another key of the same map, so their definition applies to the map.
+            // Settings depend on another key of the same map, so their definition applies to the
+            // map.
             boolean settings = key.value().equals(Defined.SETTINGS);
             if (settings) {
                 schema.putArray("allOf").add(reference(Defined.SETTINGS));

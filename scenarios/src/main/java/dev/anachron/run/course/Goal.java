@@ -62,13 +62,11 @@ public record Goal(boolean met, String result, String meaning) {
             return new Goal(false, "Nothing in the run tests " + promise, meaning);
         }
         Status status = judged.verdict(name).status();
-        String result =
-                switch (status) {
-                    case VALID ->
-                        "The run keeps " + promise + (met.met() ? "" : ", but must break it");
-                    case INVALID -> "The run breaks " + promise;
-                    case UNKNOWN -> "The checker could not decide on " + promise;
-                };
+        String result = switch (status) {
+            case VALID -> "The run keeps " + promise + (met.met() ? "" : ", but must break it");
+            case INVALID -> "The run breaks " + promise;
+            case UNKNOWN -> "The checker could not decide on " + promise;
+        };
         return new Goal(met.met(), result, meaning);
     }
 }

@@ -1,11 +1,11 @@
 package dev.anachron.run.course;
 
-import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.base.Digits;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.Sides;
 import dev.anachron.report.Sides.Side;
+import dev.anachron.scenario.Setup.Cluster;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -37,8 +37,8 @@ final class Prices {
     private static String where(Judged judged) {
         Cluster cluster = judged.variant().setup().cluster();
         int regions = cluster.regions().nodes().size();
-        return cluster.nodes().size() + " nodes" + (regions > 1 ? " in " + regions + " regions" : "")
-                + ": ";
+        return cluster.nodes().size() + " nodes"
+                + (regions > 1 ? " in " + regions + " regions" : "") + ": ";
     }
 
     /**

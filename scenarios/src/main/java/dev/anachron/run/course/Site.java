@@ -1,7 +1,5 @@
 package dev.anachron.run.course;
 
-import dev.anachron.page.SiteView.Link;
-import java.util.TreeSet;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.course.Exercise;
 import dev.anachron.load.course.Syllabus.Lesson;
@@ -11,6 +9,7 @@ import dev.anachron.page.SiteView;
 import dev.anachron.page.SiteView.Advice;
 import dev.anachron.page.SiteView.Chapter;
 import dev.anachron.page.SiteView.Entry;
+import dev.anachron.page.SiteView.Link;
 import dev.anachron.page.SiteView.Price;
 import dev.anachron.page.SiteView.Question;
 import dev.anachron.page.SiteView.Step;
@@ -33,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.page.LessonLinks;
 import dev.anachron.page.SiteView;
+
 import java.util.List;
 
 /**

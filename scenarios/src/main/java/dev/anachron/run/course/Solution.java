@@ -36,7 +36,6 @@ public record Solution(List<String> outside, long seed, List<Goal> goals) {
         goals = List.copyOf(goals);
     }
 
-
     public boolean solved() {
         return outside.isEmpty() && goals.stream().allMatch(Goal::met);
     }
@@ -91,5 +90,4 @@ public record Solution(List<String> outside, long seed, List<Goal> goals) {
         Judged judged = Judgement.inShort(Runs.probed(List.of(run)).get(0));
         return judged.expectations().stream().map(met -> Goal.of(judged, met)).toList();
     }
-
 }

@@ -181,7 +181,8 @@ public final class CheckerRunner {
                 verdicts.put(
                         name,
                         Verdict.invalid(
-                                "It includes " + level.name() + ", which is broken: " + broken.reason(),
+                                "It includes " + level.name() + ", which is broken: "
+                                        + broken.reason(),
                                 broken.evidence()));
                 return;
             }

@@ -258,7 +258,8 @@ public final class IsolationJudge {
                 return own;
             }
             return Verdict.invalid(
-                    "It includes " + broken.get() + ", which is broken: " + cause.reason(), cause.evidence());
+                    "It includes " + broken.get() + ", which is broken: " + cause.reason(),
+                    cause.evidence());
         }
         boolean follows = free.stream()
                 .anyMatch(other -> other.equals(name) || map.implied(other).contains(name));

@@ -49,8 +49,12 @@ enum Conflicts {
             Value value = isLast && asked == null
                     ? executed(change.command(), before.value())
                     : replayed(all);
-            // During an upgrade, a version from a primary with another rule does not stand for the earlier changes.
-            return new Copy(List.copyOf(all), value, isLast && !change.whole() ? Holding.TAKEN : Holding.BESIDE);
+            // During an upgrade, a version from a primary with another rule does not stand for the
+            // earlier changes.
+            return new Copy(
+                    List.copyOf(all),
+                    value,
+                    isLast && !change.whole() ? Holding.TAKEN : Holding.BESIDE);
         }
     },
 

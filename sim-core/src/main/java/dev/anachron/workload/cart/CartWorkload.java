@@ -1,11 +1,11 @@
 package dev.anachron.workload.cart;
 
-import dev.anachron.base.Value;
-import dev.anachron.workload.Values;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
+import dev.anachron.base.Value;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 
@@ -83,5 +83,4 @@ public final class CartWorkload implements Workload {
     public long untilNanos() {
         return untilNanos;
     }
-
 }

@@ -1,9 +1,9 @@
 package dev.anachron.workload.counter;
 
-import dev.anachron.spi.Settings;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Settings;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 

@@ -1,11 +1,11 @@
 package dev.anachron.workload.register;
 
-import dev.anachron.workload.Values;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Zipf;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 import java.util.List;
@@ -93,7 +93,6 @@ public final class RegisterWorkload implements Workload {
     public long untilNanos() {
         return untilNanos;
     }
-
 
     /**
      * A unique value. Its last two digits are the client's number. Clients after the 99th share 00

@@ -1,16 +1,17 @@
 package dev.anachron.picture.chart.latency;
 
-import dev.anachron.picture.chart.Once;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.picture.chart.Once;
 import dev.anachron.picture.chart.Quantiles;
 import dev.anachron.picture.chart.Quantiles.Sample;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -16,6 +16,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series;
 import dev.anachron.picture.model.Series.Shape;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -85,7 +86,8 @@ public final class LatencyChart implements Chart {
         if (waits.length == 0) {
             return Durations.axis("latency", 0, 0, 0);
         }
-        return Durations.axis("latency", waits[0], waits[waits.length / 10], waits[waits.length - 1]);
+        return Durations.axis(
+                "latency", waits[0], waits[waits.length / 10], waits[waits.length - 1]);
     }
 
     private record Marks(Run run, Axis.Numbers x, Axis y, Role role) {

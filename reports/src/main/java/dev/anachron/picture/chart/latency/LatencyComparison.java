@@ -11,6 +11,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -152,7 +153,8 @@ public final class LatencyComparison implements Comparison {
             return what + " only in " + Words.list(hit);
         }
         if (spared.size() <= NAMED) {
-            return what + " in every variant" + (spared.isEmpty() ? "" : " except " + Words.list(spared));
+            return what + " in every variant"
+                    + (spared.isEmpty() ? "" : " except " + Words.list(spared));
         }
         return what + " in " + hit.size() + " of " + rows.size() + " variants";
     }
@@ -172,8 +174,9 @@ public final class LatencyComparison implements Comparison {
             double factor = slow.nanos() / (double) Math.max(1, fast.nanos());
             if (factor > greatest) {
                 greatest = factor;
-                finding = "The " + fastest.latencies.kind().noun() + " " + name + " is " + fast.text()
-                        + " in " + fastest.variant + " and " + slow.text() + " in " + slowest.variant;
+                finding = "The " + fastest.latencies.kind().noun() + " " + name + " is "
+                        + fast.text() + " in " + fastest.variant + " and " + slow.text() + " in "
+                        + slowest.variant;
             }
         }
         return Optional.ofNullable(finding);

@@ -14,6 +14,7 @@ import dev.anachron.picture.model.Series;
 import dev.anachron.picture.model.Series.Shape;
 import dev.anachron.picture.model.Series.Vertex;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -71,7 +72,8 @@ public final class LatencyDistributionChart implements Chart {
                 Series.Point.emphasised(50, sent.median().millis()),
                 Series.Point.emphasised(99, sent.p99().millis()));
         List<Series.Link> toLabels = marks.stream()
-                .map(mark -> new Series.Link(mark.at(), new Vertex(LAST_PERCENTILE, mark.at().y())))
+                .map(mark -> new Series.Link(
+                        mark.at(), new Vertex(LAST_PERCENTILE, mark.at().y())))
                 .toList();
         series.add(new Series.Ways("", role, Series.Pen.THIN, toLabels));
         series.add(new Series.Line(kind.noun(), role, true, false, sent.steps(LAST_PERCENTILE)));

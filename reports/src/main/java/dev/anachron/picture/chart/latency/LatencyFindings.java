@@ -8,6 +8,7 @@ import dev.anachron.picture.chart.OverTime;
 import dev.anachron.picture.chart.Quantiles;
 import dev.anachron.picture.chart.Quantiles.Sample;
 import dev.anachron.picture.chart.Words;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,7 +43,8 @@ final class LatencyFindings {
             return when(Latencies::unanswered, fate());
         }
         if (kinds.stream()
-                .anyMatch(one -> (long) ONE_FAILURE_IN * one.failed().size() >= one.sent().count()
+                .anyMatch(one -> (long) ONE_FAILURE_IN * one.failed().size()
+                                >= one.sent().count()
                         && !one.failed().isEmpty())) {
             return when(Latencies::failed, "failed");
         }
@@ -50,7 +52,12 @@ final class LatencyFindings {
                         measured().flatMap(one -> slowdown(one).stream()),
                         measured().flatMap(one -> spike(one).stream()))
                 .findFirst()
-                .orElseGet(() -> each("The median ", ", the median ", OperationKind::noun, " took ", Quantiles::median));
+                .orElseGet(() -> each(
+                        "The median ",
+                        ", the median ",
+                        OperationKind::noun,
+                        " took ",
+                        Quantiles::median));
     }
 
     /** The tail of the distribution. */
@@ -71,9 +78,15 @@ final class LatencyFindings {
             return kinds.isEmpty() ? NOTHING : "Every operation failed";
         }
         if (measured().anyMatch(one -> one.sent().count() < 100)) {
-            return each("The slowest ", ", the slowest ", OperationKind::noun, " took ", Quantiles::max);
+            return each(
+                    "The slowest ",
+                    ", the slowest ",
+                    OperationKind::noun,
+                    " took ",
+                    Quantiles::max);
         }
-        return each("99% of ", ", 99% of ", OperationKind::plural, " took at most ", Quantiles::p99);
+        return each(
+                "99% of ", ", 99% of ", OperationKind::plural, " took at most ", Quantiles::p99);
     }
 
     /** The operations that were counted, and what waiting clients left out. */
@@ -86,14 +99,18 @@ final class LatencyFindings {
         add(troubles, Latencies::abandoned, " got no answer");
         add(troubles, Latencies::failed, " failed");
         List<String> counts = kinds.stream()
-                .map(one -> Words.count(one.sent().count() + one.failed().size(), one.kind().noun()))
+                .map(one -> Words.count(
+                        one.sent().count() + one.failed().size(), one.kind().noun()))
                 .toList();
         return Words.list(counts)
-                + (troubles.isEmpty() ? ", all answered." : ", of which " + Words.list(troubles) + ".")
+                + (troubles.isEmpty()
+                        ? ", all answered."
+                        : ", of which " + Words.list(troubles) + ".")
                 + omission();
     }
 
-    private void add(List<String> troubles, Function<Latencies, List<Operation>> which, String verb) {
+    private void add(
+            List<String> troubles, Function<Latencies, List<Operation>> which, String verb) {
         long count = kinds.stream().mapToLong(one -> which.apply(one).size()).sum();
         if (count > 0) {
             troubles.add(Digits.grouped(count) + verb);
@@ -101,7 +118,8 @@ final class LatencyFindings {
     }
 
     private String omission() {
-        List<Latencies> hidden = kinds.stream().filter(Latencies::omissionMatters).toList();
+        List<Latencies> hidden =
+                kinds.stream().filter(Latencies::omissionMatters).toList();
         if (hidden.isEmpty()) {
             return "";
         }
@@ -110,9 +128,10 @@ final class LatencyFindings {
                 .toList();
         List<String> effects = hidden.stream()
                 .map(one -> one.omissionHidesOutage()
-                        ? Words.percent(one.due().percentOver()) + " of " + one.kind().plural()
-                                + " get no answer"
-                        : "the " + one.kind().noun() + " p99 is " + one.due().p99().text())
+                        ? Words.percent(one.due().percentOver()) + " of "
+                                + one.kind().plural() + " get no answer"
+                        : "the " + one.kind().noun() + " p99 is "
+                                + one.due().p99().text())
                 .toList();
         return " Waiting clients never sent about " + Words.list(counts) + "; with those, "
                 + Words.list(effects) + ".";
@@ -135,16 +154,23 @@ final class LatencyFindings {
                 .filter(one -> !which.apply(one).isEmpty())
                 .map(one -> Words.count(which.apply(one).size(), one.kind().noun()))
                 .toList();
-        List<Operation> all = kinds.stream().flatMap(one -> which.apply(one).stream()).toList();
+        List<Operation> all =
+                kinds.stream().flatMap(one -> which.apply(one).stream()).toList();
         String what = Words.list(counts) + " " + verb;
         long disturbed = all.stream().filter(this::disturbed).count();
         if (disturbed > 0) {
-            return what + (disturbed == all.size() ? "" : ", " + Digits.grouped(disturbed) + " of them") + duringFaults();
+            return what
+                    + (disturbed == all.size() ? "" : ", " + Digits.grouped(disturbed) + " of them")
+                    + duringFaults();
         }
-        long[] invoked = all.stream().mapToLong(Operation::invokedNanos).sorted().toArray();
+        long[] invoked =
+                all.stream().mapToLong(Operation::invokedNanos).sorted().toArray();
         String first = moment(invoked[0]);
         String last = moment(invoked[invoked.length - 1]);
-        return what + (first.equals(last) ? ", sent at " + first : ", sent from " + first + " to " + last);
+        return what
+                + (first.equals(last)
+                        ? ", sent at " + first
+                        : ", sent from " + first + " to " + last);
     }
 
     private boolean disturbed(Operation operation) {
@@ -176,7 +202,8 @@ final class LatencyFindings {
         Sample median = one.sent().median();
         long mostNanos = one.sent().max().nanos();
         return one.answered().stream()
-                .filter(slowest -> slowest.latencyNanos() == mostNanos && mostNanos > 10 * median.nanos())
+                .filter(slowest ->
+                        slowest.latencyNanos() == mostNanos && mostNanos > 10 * median.nanos())
                 .findFirst()
                 .map(slowest -> "The median " + one.kind().noun() + " took " + median.text()
                         + ", but one sent at " + moment(slowest.invokedNanos()) + " took "
@@ -184,7 +211,12 @@ final class LatencyFindings {
     }
 
     /** {@code The median read took 4 ms, the median write 9 ms}. */
-    private String each(String opening, String further, Function<OperationKind, String> noun, String verb, Function<Quantiles, Sample> which) {
+    private String each(
+            String opening,
+            String further,
+            Function<OperationKind, String> noun,
+            String verb,
+            Function<Quantiles, Sample> which) {
         StringBuilder text = new StringBuilder();
         for (Latencies one : measured().toList()) {
             boolean first = text.length() == 0;

@@ -3,6 +3,7 @@ package dev.anachron.picture.chart.latency;
 import dev.anachron.base.Command;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Series.Shape;
+
 import java.util.Locale;
 
 /** The kinds of operations whose latencies are kept apart. */

@@ -6,8 +6,8 @@ import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.chart.Chart;
-import dev.anachron.picture.chart.Words;
 import dev.anachron.picture.chart.OverTime;
+import dev.anachron.picture.chart.Words;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Role;
@@ -119,7 +119,8 @@ public final class OperationsChart implements Chart {
     }
 
     static Height height(String kind) {
-        boolean unanswered = kind.equals(Words.outcome(Outcome.INFO)) || kind.equals(Words.outcome(Outcome.FAIL));
+        boolean unanswered = kind.equals(Words.outcome(Outcome.INFO))
+                || kind.equals(Words.outcome(Outcome.FAIL));
         return unanswered ? Height.THIN : Height.FULL;
     }
 

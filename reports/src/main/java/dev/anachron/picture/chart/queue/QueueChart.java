@@ -1,6 +1,5 @@
 package dev.anachron.picture.chart.queue;
 
-import java.util.Arrays;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.chart.Chart;
@@ -15,6 +14,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.trace.WaitingRequests;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -8,6 +8,7 @@ import dev.anachron.picture.chart.Quantiles.Sample;
 import dev.anachron.picture.chart.Words;
 import dev.anachron.picture.chart.latency.Latencies;
 import dev.anachron.report.Judged;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -72,7 +73,9 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
             return "";
         }
         return share() + " reads returned an overwritten value."
-                + (unanswered.isEmpty() ? "" : " " + Words.count(unanswered.size(), "other read") + " " + fate + ".");
+                + (unanswered.isEmpty()
+                        ? ""
+                        : " " + Words.count(unanswered.size(), "other read") + " " + fate + ".");
     }
 
     /** The text in the middle of a chart without marks. */

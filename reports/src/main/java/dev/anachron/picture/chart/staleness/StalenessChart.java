@@ -17,6 +17,7 @@ import dev.anachron.picture.model.Series;
 import dev.anachron.picture.model.Series.Shape;
 import dev.anachron.picture.model.Series.Vertex;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -78,10 +79,11 @@ public final class StalenessChart implements Chart {
         List<Series.Point> fresh = new ArrayList<>();
         List<Series.Point> stale = new ArrayList<>();
         for (ReadStaleness read : reads) {
-            Vertex at =
-                    new Vertex(OverTime.seconds(read.read().invokedNanos()), unit.of(read.staleNanos()));
+            Vertex at = new Vertex(
+                    OverTime.seconds(read.read().invokedNanos()), unit.of(read.staleNanos()));
             (read.stale() ? stale : fresh)
-                    .add(new Series.Point(at, read.stale() && share.stale().count() <= Cloud.FEW, ""));
+                    .add(new Series.Point(
+                            at, read.stale() && share.stale().count() <= Cloud.FEW, ""));
         }
         List<Series> series = new ArrayList<>();
         if (!fresh.isEmpty()) {

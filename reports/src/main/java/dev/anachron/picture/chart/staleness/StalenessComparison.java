@@ -9,6 +9,7 @@ import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Role;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -45,8 +46,8 @@ public final class StalenessComparison implements Comparison {
     Optional<Figure> draw(Report report, Function<Judged, List<ReadStaleness>> reads) {
         List<Row> rows = report.variants().stream()
                 .limit(VariantRows.MOST_ROWS)
-                .map(judged ->
-                        new Row(judged.variant().name(), StaleShare.of(judged, reads.apply(judged))))
+                .map(judged -> new Row(
+                        judged.variant().name(), StaleShare.of(judged, reads.apply(judged))))
                 .toList();
         List<Row> stale = rows.stream().filter(row -> row.share.anyStale()).toList();
         if (rows.size() < 2 || stale.isEmpty()) {
@@ -74,8 +75,8 @@ public final class StalenessComparison implements Comparison {
         if (!share.anyStale()) {
             return (share.reads() == 0 ? share.notice() : "never stale") + missing;
         }
-        return Words.percent(share.percent()) + " stale: median " + share.stale().median().text() + ", p99 "
-                + share.stale().p99().text() + missing;
+        return Words.percent(share.percent()) + " stale: median "
+                + share.stale().median().text() + ", p99 " + share.stale().p99().text() + missing;
     }
 
     private static String finding(List<Row> stale, int variants) {
@@ -85,8 +86,9 @@ public final class StalenessComparison implements Comparison {
         if (stale.size() == 1) {
             return "Reads were stale only in " + worst.variant + ", " + most;
         }
-        String where =
-                stale.size() == variants ? "every variant" : stale.size() + " of " + variants + " variants";
+        String where = stale.size() == variants
+                ? "every variant"
+                : stale.size() + " of " + variants + " variants";
         return "Reads were stale in " + where + ", " + most + " in " + worst.variant;
     }
 }

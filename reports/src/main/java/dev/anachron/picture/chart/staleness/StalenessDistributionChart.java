@@ -14,6 +14,7 @@ import dev.anachron.picture.model.Scale;
 import dev.anachron.picture.model.Series;
 import dev.anachron.picture.model.Series.Vertex;
 import dev.anachron.report.Judged;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -56,7 +57,11 @@ public final class StalenessDistributionChart implements Chart {
         Quantiles stale = share.stale();
         boolean any = share.anyStale();
         Axis.Numbers x = any
-                ? Durations.axis(StaleShare.AXIS, stale.at(0).nanos(), stale.median().nanos(), stale.max().nanos())
+                ? Durations.axis(
+                        StaleShare.AXIS,
+                        stale.at(0).nanos(),
+                        stale.median().nanos(),
+                        stale.max().nanos())
                 : Durations.axis(StaleShare.AXIS, 0, 0, 0);
         double top = any ? Math.min(102, 1.2 * share.percent()) : 100;
         return new Figure(

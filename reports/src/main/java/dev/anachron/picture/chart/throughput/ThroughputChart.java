@@ -1,6 +1,5 @@
 package dev.anachron.picture.chart.throughput;
 
-import dev.anachron.picture.chart.Words;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
@@ -8,6 +7,7 @@ import dev.anachron.history.Outcome;
 import dev.anachron.picture.chart.Chart;
 import dev.anachron.picture.chart.OverTime;
 import dev.anachron.picture.chart.Windows;
+import dev.anachron.picture.chart.Words;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Role;

@@ -1,11 +1,11 @@
 package dev.anachron.picture.chart.tradeoff;
 
-import dev.anachron.picture.chart.latency.Latencies;
-import dev.anachron.picture.chart.Quantiles.Sample;
-import dev.anachron.picture.chart.Quantiles;
-import dev.anachron.picture.chart.Durations;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.chart.Comparison;
+import dev.anachron.picture.chart.Durations;
+import dev.anachron.picture.chart.Quantiles;
+import dev.anachron.picture.chart.Quantiles.Sample;
+import dev.anachron.picture.chart.latency.Latencies;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Role;
@@ -35,8 +35,7 @@ public final class LatencyStalenessComparison implements Comparison {
      *
      * @param staleMillis the greatest staleness of a read; 0 for none
      */
-    private record Place(
-            String name, int number, Sample median, Sample p99, double staleMillis) {}
+    private record Place(String name, int number, Sample median, Sample p99, double staleMillis) {}
 
     @Override
     public String name() {
@@ -64,13 +63,18 @@ public final class LatencyStalenessComparison implements Comparison {
         places.forEach(place -> series.add(tail(place)));
         places.forEach(place -> series.add(end(place)));
         places.forEach(place -> series.add(mark(place)));
-        
+
         String alt = places.stream()
                         .map(LatencyStalenessComparison::told)
                         .collect(Collectors.joining("; "))
                 + ".";
         return Optional.of(new Figure(
-                new Figure.Heading(finding(places), title() + ". Diamonds are medians; lines end at p99, with a cross if it had no answer.", alt, ""),
+                new Figure.Heading(
+                        finding(places),
+                        title()
+                                + ". Diamonds are medians; lines end at p99, with a cross if it had no answer.",
+                        alt,
+                        ""),
                 latency(places),
                 staleness(places),
                 series,
@@ -94,7 +98,8 @@ public final class LatencyStalenessComparison implements Comparison {
         List<Place> places = new ArrayList<>();
         int number = 0;
         for (Judged judged : report.variants()) {
-            Optional<Quantiles> reads = Latencies.ofReads(judged).filter(Latencies::measured).map(Latencies::sent);
+            Optional<Quantiles> reads =
+                    Latencies.ofReads(judged).filter(Latencies::measured).map(Latencies::sent);
             double stale = judged.measure("staleness.max");
             if (reads.isPresent() && reads.get().median().nanos() > 0) {
                 places.add(new Place(
@@ -125,12 +130,17 @@ public final class LatencyStalenessComparison implements Comparison {
     private static Axis staleness(List<Place> places) {
         double most = places.stream().mapToDouble(Place::staleMillis).max().orElse(0);
         return new Axis.Numbers(
-                "staleness of the stalest read", "ms", Scale.SYMLOG, -0.5, Durations.tickAbove(Math.max(8, most)));
+                "staleness of the stalest read",
+                "ms",
+                Scale.SYMLOG,
+                -0.5,
+                Durations.tickAbove(Math.max(8, most)));
     }
 
     /** The fastest and the slowest variant, with their staleness. */
     private static String finding(List<Place> places) {
-        Comparator<Place> bySpeed = Comparator.comparingLong(place -> place.median().nanos());
+        Comparator<Place> bySpeed =
+                Comparator.comparingLong(place -> place.median().nanos());
         return "Fastest: " + told(Collections.min(places, bySpeed)) + ". Slowest: "
                 + told(Collections.max(places, bySpeed));
     }
@@ -139,7 +149,8 @@ public final class LatencyStalenessComparison implements Comparison {
         return place.name() + ", " + place.median().text() + ", "
                 + (place.staleMillis() == 0
                         ? "never stale"
-                        : "up to " + Durations.text(Math.round(place.staleMillis() * SimTime.MILLI)) + " stale");
+                        : "up to " + Durations.text(Math.round(place.staleMillis() * SimTime.MILLI))
+                                + " stale");
     }
 
     private static Series end(Place place) {

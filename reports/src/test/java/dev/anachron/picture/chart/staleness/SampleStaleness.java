@@ -1,9 +1,10 @@
 package dev.anachron.picture.chart.staleness;
 
-import dev.anachron.report.Report;
-import java.util.Optional;
 import dev.anachron.picture.chart.SampleRuns;
 import dev.anachron.picture.model.Figure;
+import dev.anachron.report.Report;
+
+import java.util.Optional;
 
 /** The staleness chart with made-up measurements. */
 public final class SampleStaleness {
@@ -32,7 +33,8 @@ public final class SampleStaleness {
                 .draw(
                         report,
                         judged -> SampleRuns.smallStaleness().stream()
-                                .filter(read -> !read.stale() || judged.equals(report.variants().get(0)))
+                                .filter(read -> !read.stale()
+                                        || judged.equals(report.variants().get(0)))
                                 .toList());
     }
 }
