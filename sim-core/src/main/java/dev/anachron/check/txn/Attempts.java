@@ -113,7 +113,7 @@ final class Attempts {
             } else {
                 Kind kind = action.kind() == Action.Kind.FOUND ? Kind.READ_BY_CONDITION : Kind.READ;
                 attempt.micros.add(
-                        new MicroOperation(kind, action.key(), action.value(), sources(action)));
+                        new MicroOperation(kind, action.key(), action.value(), sources(action, attempt)));
             }
         }
     }
@@ -161,7 +161,7 @@ final class Attempts {
         }
     }
 
-    private List<Write> sources(Action read) {
+    private List<Write> sources(Action read, Attempt reader) {
         Value value = read.value();
         if (value instanceof Value.Listing list) {
             return items(read, list.values());
@@ -171,7 +171,14 @@ final class Attempts {
             return List.of();
         }
         Written written = new Written(read.key(), false, value);
-        Write write = ofWriter(read.writer(), written, read.version(), Integer.MAX_VALUE);
+        // Once a transaction is done, its answer explains the value, whichever of its attempts the store names.
+        Attempt done = last.get(TransactionNames.ofAttempt(read.writer()));
+        Write told = done != null && done.operation().ok() && done.operation().precedes(reader.operation())
+                ? done.explaining(read.key(), false, value, read.version(), Integer.MAX_VALUE)
+                : null;
+        Write write = told != null
+                ? seen(told, written, read.version())
+                : ofWriter(read.writer(), written, read.version(), Integer.MAX_VALUE);
         return List.of(write == null ? ofAny(written, read.version(), List.of()) : write);
     }
 

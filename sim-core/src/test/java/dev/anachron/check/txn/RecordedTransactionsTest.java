@@ -353,6 +353,15 @@ class RecordedTransactionsTest {
         assertThat(status("strict-serializable")).isEqualTo(Status.VALID);
     }
 
+    /** After a disk has lost its records, a retry can run a transaction again. */
+    @Test
+    void aValueOfAFinishedTransactionIsItsOwnWhicheverAttemptTheStoreNames() {
+        did("ann", 1, 2, SALE, write("x", 7, 1, "ann#1"));
+        did("bob", 3, 4, SALE, read("x", 7, 1, "ann#1 attempt 3"));
+
+        assertThat(status("strict-serializable")).isEqualTo(Status.VALID);
+    }
+
     /** Ann's item came first, but the list does not say so. */
     @Test
     void aGuessAmongEqualItemsWithoutAnswersShowsNoViolation() {
