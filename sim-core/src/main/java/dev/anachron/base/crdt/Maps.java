@@ -1,5 +1,6 @@
 package dev.anachron.base.crdt;
 
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.BinaryOperator;
@@ -19,12 +20,22 @@ public final class Maps {
         return PersistentMap.of(map).with(key, old == null ? value : merge.apply(old, value));
     }
 
+    /** Merging a value with itself must not change it. */
     public static <K extends Comparable<K>, V> SortedMap<K, V> union(
             SortedMap<K, V> one, SortedMap<K, V> other, BinaryOperator<V> merge) {
         SortedMap<K, V> both = copyOf(one);
-        for (Map.Entry<K, V> entry : other.entrySet()) {
+        for (Map.Entry<K, V> entry : changes(one, other)) {
             both = with(both, entry.getKey(), entry.getValue(), merge);
         }
-        return both;
+        // Replicas that agree then share one tree, so their next merge has nothing to visit.
+        return both.equals(other) ? copyOf(other) : both;
+    }
+
+    /** The entries of a map that an earlier one lacks, or has with another value. */
+    public static <K extends Comparable<K>, V> List<Map.Entry<K, V>> changes(
+            SortedMap<K, V> before, SortedMap<K, V> after) {
+        return PersistentMap.of(after).unshared(PersistentMap.of(before)).stream()
+                .filter(entry -> !entry.getValue().equals(before.get(entry.getKey())))
+                .toList();
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.base.crdt;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayDeque;
@@ -53,6 +55,38 @@ final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V>
                         old == null ? size + 1 : size);
     }
 
+    /** Its entries in order, without subtrees that another map shares with it. Only these can differ there. */
+    List<Map.Entry<K, V>> unshared(PersistentMap<K, V> other) {
+        List<Map.Entry<K, V>> entries = new ArrayList<>();
+        unshared(root, other, entries);
+        return entries;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // equal subtrees would take as long to compare as to visit
+    private void unshared(@Nullable Node<K, V> node, PersistentMap<K, V> other, List<Map.Entry<K, V>> entries) {
+        if (node != null && other.nodeOf(node.entry.getKey()) != node) {
+            unshared(node.left, other, entries);
+            entries.add(node.entry);
+            unshared(node.right, other, entries);
+        }
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // a map with keys of another type fails as in TreeMap
+    public boolean equals(@Nullable Object other) {
+        return other instanceof PersistentMap<?, ?> map
+                ? size == map.size
+                        && unshared((PersistentMap<K, V>) map).stream()
+                                .allMatch(entry -> entry.getValue().equals(map.get(entry.getKey())))
+                : super.equals(other);
+    }
+
+    @Override
+    @SuppressWarnings("RedundantOverride") // equal maps have the hash that every map has
+    public int hashCode() {
+        return super.hashCode();
+    }
+
     private Node<K, V> inserted(@Nullable Node<K, V> node, Map.Entry<K, V> entry) {
         if (node == null) {
             return node(null, entry, null);
@@ -99,11 +133,16 @@ final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V>
     }
 
     private @Nullable V find(K key) {
+        Node<K, V> node = nodeOf(key);
+        return node == null ? null : node.entry.getValue();
+    }
+
+    private @Nullable Node<K, V> nodeOf(K key) {
         Node<K, V> node = root;
         while (node != null) {
             int order = key.compareTo(node.entry.getKey());
             if (order == 0) {
-                return node.entry.getValue();
+                return node;
             }
             node = order < 0 ? node.left : node.right;
         }

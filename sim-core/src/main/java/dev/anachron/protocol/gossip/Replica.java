@@ -178,13 +178,13 @@ final class Replica implements Node {
     private void merge(Kept its, Outbox out) {
         Kept both = kept.merge(its, rules);
         if (both.equals(kept)) {
+            kept = both; // it shares more memory with the other replica
             return;
         }
-        both.newest().forEach((key, version) -> {
-            if (rules.keepsAll() && !version.equals(kept.newest(key))) {
-                out.note(new Fact.Stored(version, Holding.BESIDE));
-            }
-        });
+        if (rules.keepsAll()) {
+            Maps.changes(kept.newest(), both.newest())
+                    .forEach(newer -> out.note(new Fact.Stored(newer.getValue(), Holding.BESIDE)));
+        }
         if (rules.saves()) {
             out.save(its);
         }
