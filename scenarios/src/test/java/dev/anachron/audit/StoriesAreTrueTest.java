@@ -47,7 +47,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * audits that many generated runs with a story, and every scenario of the catalogue.
  */
 class StoriesAreTrueTest {
-    private static final int RUNS = Integer.getInteger("anachron.stories", 60);
+    /** With fewer, two or three runs would decide whether 95 % agree. */
+    private static final int RUNS = Integer.getInteger("anachron.stories", 160);
+
     private static final int ALL = 2_000;
     private static final int EXAMPLES = 40;
     private static final double AGREEING = 0.95;

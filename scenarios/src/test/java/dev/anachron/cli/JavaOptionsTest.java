@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -91,8 +92,22 @@ class JavaOptionsTest {
         assertThat(caller.exitValue()).isZero();
     }
 
+    /** The writer of an archive outlives the script, and still changes the folder that is to be deleted. */
+    @AfterEach
+    void awaitTheWriterOfTheArchive() throws IOException, InterruptedException {
+        String own = folder.toRealPath().toString();
+        for (int turn = 0; turn < 600 && isRunning(own); turn++) {
+            Thread.sleep(50);
+        }
+    }
+
+    private static boolean isRunning(String path) {
+        return ProcessHandle.allProcesses()
+                .anyMatch(process -> process.info().commandLine().orElse("").contains(path));
+    }
+
     private List<String> options(String java, String command, String own) throws IOException {
-        Process script = started(java, command, own, "exec sh bin/anachron $2");
+        Process script = started(java, command, own, "exec sh \"$(pwd -P)/bin/anachron\" $2");
         return new String(script.getInputStream().readAllBytes(), UTF_8).lines().toList();
     }
 

@@ -50,8 +50,8 @@ class FaultRowsTest {
                         0 181 pause n1
                         1 233 crash n2
                         0 491 restart n2
-                        0 964 partition n1 | n2 n3
-                        1 782 delay of lognormal, median 20ms, p99 400ms, on every link
+                        0 973 partition n1 | n2 n3
+                        1 697 delay of lognormal, median 20ms, p99 400ms, on every link
                         """);
     }
 

@@ -1,14 +1,14 @@
 package dev.anachron.base.crdt;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -62,8 +62,10 @@ final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V>
         return entries;
     }
 
-    @SuppressWarnings("ReferenceEquality") // equal subtrees would take as long to compare as to visit
-    private void unshared(@Nullable Node<K, V> node, PersistentMap<K, V> other, List<Map.Entry<K, V>> entries) {
+    @SuppressWarnings(
+            "ReferenceEquality") // equal subtrees would take as long to compare as to visit
+    private void unshared(
+            @Nullable Node<K, V> node, PersistentMap<K, V> other, List<Map.Entry<K, V>> entries) {
         if (node != null && other.nodeOf(node.entry.getKey()) != node) {
             unshared(node.left, other, entries);
             entries.add(node.entry);

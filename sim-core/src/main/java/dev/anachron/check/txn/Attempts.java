@@ -112,8 +112,8 @@ final class Attempts {
                 attempt.micros.add(MicroOperation.of(attempt.writes.get(written++)));
             } else {
                 Kind kind = action.kind() == Action.Kind.FOUND ? Kind.READ_BY_CONDITION : Kind.READ;
-                attempt.micros.add(
-                        new MicroOperation(kind, action.key(), action.value(), sources(action, attempt)));
+                attempt.micros.add(new MicroOperation(
+                        kind, action.key(), action.value(), sources(action, attempt)));
             }
         }
     }
@@ -171,9 +171,12 @@ final class Attempts {
             return List.of();
         }
         Written written = new Written(read.key(), false, value);
-        // Once a transaction is done, its answer explains the value, whichever of its attempts the store names.
+        // Once a transaction is done, its answer explains the value, whichever of its attempts the
+        // store names.
         Attempt done = last.get(TransactionNames.ofAttempt(read.writer()));
-        Write told = done != null && done.operation().ok() && done.operation().precedes(reader.operation())
+        Write told = done != null
+                        && done.operation().ok()
+                        && done.operation().precedes(reader.operation())
                 ? done.explaining(read.key(), false, value, read.version(), Integer.MAX_VALUE)
                 : null;
         Write write = told != null

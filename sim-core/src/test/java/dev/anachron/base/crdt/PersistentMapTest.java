@@ -49,9 +49,11 @@ class PersistentMapTest {
     @Test
     void mapsWithSharedPartsAreMergedAndComparedAsAnyOthers() {
         Random random = new Random(46);
-        List<SortedMap<Integer, Integer>> maps = new ArrayList<>(List.of(new TreeMap<>(), new TreeMap<>()));
+        List<SortedMap<Integer, Integer>> maps =
+                new ArrayList<>(List.of(new TreeMap<>(), new TreeMap<>()));
         for (int i = 0; i < 500; i++) {
-            SortedMap<Integer, Integer> one = Maps.with(maps.get(i % 2), random.nextInt(60), random.nextInt(i + 1), Math::max);
+            SortedMap<Integer, Integer> one = Maps.with(
+                    maps.get(i % 2), random.nextInt(60), random.nextInt(i + 1), Math::max);
             SortedMap<Integer, Integer> other = maps.get(1 - i % 2);
             SortedMap<Integer, Integer> expected = new TreeMap<>(one);
             other.forEach((key, value) -> expected.merge(key, value, Math::max));
@@ -59,7 +61,8 @@ class PersistentMapTest {
             SortedMap<Integer, Integer> both = Maps.union(one, other, Math::max);
 
             assertThat(new TreeMap<>(both)).isEqualTo(expected);
-            assertThat(one.equals(other)).isEqualTo(new TreeMap<>(one).equals(new TreeMap<>(other)));
+            assertThat(one.equals(other))
+                    .isEqualTo(new TreeMap<>(one).equals(new TreeMap<>(other)));
             maps.set(i % 2, random.nextBoolean() ? both : one);
         }
     }
