@@ -23,6 +23,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +86,8 @@ final class WhyItHeld {
             Explanation.commonestRefusal(judged.run().trace()).ifPresent(path -> tell("", path));
         }
         steps.sort(Comparator.comparingLong(Step::atNanos));
+        Set<String> said = new TreeSet<>();
+        steps.removeIf(step -> !said.add(step.text()));
         return new Why("Why it held", heading(kept, mark), List.copyOf(steps));
     }
 

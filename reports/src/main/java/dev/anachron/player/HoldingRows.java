@@ -115,7 +115,11 @@ final class HoldingRows {
         @Override
         public void recovered(ProcessChanged restart, ReplicaState state) {
             if (order.leaderless()) {
-                keep(held, restart.atNanos(), restart.node(), key -> state.versions(key)::contains);
+                keep(
+                        held,
+                        restart.atNanos(),
+                        restart.node(),
+                        key -> version -> state.versions(key).contains(version));
                 keep(hinted, restart.atNanos(), restart.node(), key -> state::keepsHint);
             }
         }
@@ -131,7 +135,11 @@ final class HoldingRows {
             Held own = at(hint ? hinted : held, content.key(), state.node());
             own.versions.put(
                     stored.version(), deleted ? Value.nothing("deleted") : content.value());
-            own.keep(atNanos, hint ? state::keepsHint : state.versions(content.key())::contains);
+            own.keep(
+                    atNanos,
+                    version -> hint
+                            ? state.keepsHint(version)
+                            : state.versions(content.key()).contains(version));
         }
 
         private void applied(long atNanos, NodeId node, Version version, Command command) {

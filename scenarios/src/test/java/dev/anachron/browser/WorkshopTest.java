@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import dev.anachron.cli.Ran;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -205,7 +206,7 @@ class WorkshopTest {
                       await Anachron.often(Anachron.experiment, 'pause', 12, now => last = now);
                       return Anachron.shareText(last.broken.get('linearizable') || 0, last.runs);
                     }""");
-            assertThat(said).contains("  pause  " + counted);
+            assertThat(said).containsPattern("pause +" + Pattern.quote(String.valueOf(counted)));
         }
     }
 

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  * @param words the decisive event in a few words
  */
 public record Decisive(long atNanos, String words) {
+    /** A read may return a whole set, for which a heading has no room. */
+    private static final int LONGEST = 100;
+
     /**
      * One or two moments in order: the violation of a promise, and the time before it. If all
      * promises were kept, the end of a fault that had an effect.
@@ -86,7 +89,7 @@ public record Decisive(long atNanos, String words) {
             if (lost) {
                 return evidence.text();
             }
-            return operation.ok()
+            return operation.ok() && operation.text().length() <= LONGEST
                     ? operation.text()
                     : operation.client() + " " + operation.command().text();
         }
@@ -127,7 +130,7 @@ public record Decisive(long atNanos, String words) {
                                 Stream.of(new Decisive(
                                         Math.min(fault.untilNanos(), end) - 1,
                                         fault.untilNanos() < end
-                                                ? "the end of " + fault.what()
+                                                ? "the end of " + OverTime.name(fault)
                                                 : "the end of the run")))
                         .toList())
                 .orElse(List.of(new Decisive(end, "the end of the run")));
@@ -137,7 +140,7 @@ public record Decisive(long atNanos, String words) {
     private static Optional<Decisive> before(Judged judged, long untilNanos) {
         return effective(judged, untilNanos)
                 .filter(fault -> fault.atNanos() > 0)
-                .map(fault -> new Decisive(fault.atNanos() - 1, "before " + fault.what()));
+                .map(fault -> new Decisive(fault.atNanos() - 1, "before " + OverTime.name(fault)));
     }
 
     private static Optional<FaultReport> effective(Judged judged, long untilNanos) {

@@ -5,11 +5,14 @@ import dev.anachron.engine.Run;
 import dev.anachron.picture.model.Axis;
 import dev.anachron.picture.model.Figure;
 import dev.anachron.picture.model.Scale;
+import dev.anachron.spi.Spelling;
 
 import java.util.List;
 
 /** Common parts of all charts over true time: the axis and the windows of the faults. */
 public final class OverTime {
+    private static final int LONGEST_NAME = 100;
+
     private OverTime() {}
 
     /** Seconds since the start of the run. */
@@ -31,8 +34,15 @@ public final class OverTime {
                 .map(fault -> new Figure.Band(
                         seconds(fault.atNanos()),
                         seconds(Math.min(fault.untilNanos(), end)),
-                        fault.what()))
+                        name(fault)))
                 .toList();
+    }
+
+    /** The description of a fault, or only its type if that names too many parties for a line. */
+    static String name(Run.FaultReport fault) {
+        return fault.what().length() <= LONGEST_NAME
+                ? fault.what()
+                : Spelling.of(fault.type()).replace('-', ' ');
     }
 
     /** The bands within a stretch of time, in seconds, and cut off at its ends. */

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Decides the position of every element of a figure. From top to bottom: title, subtitle, the label
@@ -74,11 +75,15 @@ final class Layout {
         return new Drawing(
                 height,
                 plot,
-                ticks(
-                        figure.x(),
-                        (int) Math.min(10, width / TICK_ROOM),
-                        f -> plot.x() + f * plot.width()),
-                apart(ticks(figure.y(), 7, f -> plot.bottom() - f * plot.height())),
+                apart(
+                        ticks(
+                                figure.x(),
+                                (int) Math.min(10, width / TICK_ROOM),
+                                f -> plot.x() + f * plot.width()),
+                        tick -> TextWidth.of(tick.label(), Drawing.TICK_SIZE) + 2),
+                apart(
+                        ticks(figure.y(), 7, f -> plot.bottom() - f * plot.height()),
+                        tick -> Drawing.TICK_SIZE),
                 legible(),
                 List.copyOf(inks.inks()),
                 List.copyOf(keys),
@@ -175,13 +180,16 @@ final class Layout {
                 .toList();
     }
 
-    /** Of many lanes, only as many are named as there is room for. */
-    private static List<Tick> apart(List<Tick> ticks) {
+    /** Only as many ticks as there is room for, given the extent of each label along the axis. */
+    private static List<Tick> apart(List<Tick> ticks, ToDoubleFunction<Tick> extent) {
         List<Tick> kept = new ArrayList<>();
+        Tick last = null;
         for (Tick tick : ticks) {
-            if (kept.isEmpty()
-                    || Math.abs(tick.at() - kept.get(kept.size() - 1).at()) >= Drawing.TICK_SIZE) {
+            if (last == null
+                    || 2 * Math.abs(tick.at() - last.at())
+                            >= extent.applyAsDouble(tick) + extent.applyAsDouble(last)) {
                 kept.add(tick);
+                last = tick;
             }
         }
         return kept;

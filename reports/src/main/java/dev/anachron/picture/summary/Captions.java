@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 /** Writes short captions for the panels. */
 record Captions(FilmRecords records, KeyEvents keyEvents) {
     private static final int LONGEST_VALUE = 14;
+    private static final int LONGEST_TEXT = 40;
 
     /** Irregular verbs for sentences; others get an s. */
     private static final Map<Class<? extends Command>, String> VERBS = Map.of(
@@ -197,10 +198,6 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
     }
 
     static String brief(String value) {
-        return brief(value, LONGEST_VALUE);
-    }
-
-    static String brief(String text, int longest) {
-        return TextWidth.brief(text, longest);
+        return TextWidth.brief(value, LONGEST_TEXT);
     }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -75,7 +76,7 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
     private static List<Integer> parties(FilmRecords records, KeyEvents keyEvents) {
         Set<Integer> order = new LinkedHashSet<>();
         keyEvents.subject().feats().forEach(feat -> order.add(records.party(feat.node())));
-        keyEvents.wrong().ifPresent(call -> add(order, call, true));
+        first(keyEvents).ifPresent(call -> add(order, call, true));
         List<Integer> told = new ArrayList<>();
         Set<Integer> last = new LinkedHashSet<>();
         keyEvents.missed().ifPresent(call -> add(last, call, false));
@@ -96,6 +97,13 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         last.stream().filter(party -> !records.isClient(party)).forEach(told::add);
         last.stream().filter(records::isClient).forEach(told::add);
         return told;
+    }
+
+    /** The operation whose client has the top lane. */
+    private static Optional<DrawnOperation> first(KeyEvents keyEvents) {
+        return keyEvents.subject().feats().isEmpty()
+                ? keyEvents.wrong().or(() -> keyEvents.calls().stream().findFirst())
+                : keyEvents.wrong();
     }
 
     private static void add(Set<Integer> parties, DrawnOperation call, boolean clientFirst) {
@@ -125,9 +133,11 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
                         ? 0
                         : keyEvents.calls().get(0).invokedNanos());
         Set<Integer> beyond = cutFrom(records, parties.get(0), at);
-        beyond.addAll(cutFrom(records, parties.get(1), at));
+        if (first(keyEvents).filter(call -> call.servedBy() == parties.get(1)).isPresent()) {
+            beyond.addAll(cutFrom(records, parties.get(1), at));
+            beyond.remove(parties.get(1));
+        }
         beyond.remove(parties.get(0));
-        beyond.remove(parties.get(1));
         return beyond;
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * An immutable AVL tree whose changed copies share all nodes but those on one path (Driscoll and others, "Making data
  * structures persistent", 1989). Messages and disks keep thousands of a replica's states, which differ in few keys.
  */
+@SuppressWarnings("JdkObsolete") // the records that hold it have published this type
 final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V>
         implements SortedMap<K, V> {
     private final @Nullable Node<K, V> root;

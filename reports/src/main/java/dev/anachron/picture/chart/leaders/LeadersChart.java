@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
 
 /** A lane for each node and a bar for each time that it took itself for the leader. */
 public final class LeadersChart implements Chart {
+    /** More shards are only counted in the subtitle. */
+    private static final int SHARDS_AT_MOST = 6;
+
     @Override
     public String name() {
         return "leaders";
@@ -188,6 +191,9 @@ public final class LeadersChart implements Chart {
      */
     private static String led(Facts facts) {
         Shards shards = facts.shards();
+        if (shards.all().size() > SHARDS_AT_MOST) {
+            return facts.leaders().size() + " leaders in " + shards.all().size() + " shards";
+        }
         return shards.divided()
                 ? "leaders in "
                         + shards.all().stream()
