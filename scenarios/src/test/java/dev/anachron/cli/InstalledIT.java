@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -93,6 +94,11 @@ class InstalledIT {
                     .asString()
                     .startsWith("jfreechart-");
         }
+    }
+
+    @AfterEach
+    void awaitTheWriterOfTheArchive() throws IOException, InterruptedException {
+        BackgroundProcesses.await(folder);
     }
 
     /** With the jar of this build, since a build of its own takes a minute. */

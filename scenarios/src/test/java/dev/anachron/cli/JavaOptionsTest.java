@@ -92,22 +92,13 @@ class JavaOptionsTest {
         assertThat(caller.exitValue()).isZero();
     }
 
-    /** The writer of an archive outlives the script, and still changes the folder that is to be deleted. */
     @AfterEach
     void awaitTheWriterOfTheArchive() throws IOException, InterruptedException {
-        String own = folder.toRealPath().toString();
-        for (int turn = 0; turn < 600 && isRunning(own); turn++) {
-            Thread.sleep(50);
-        }
-    }
-
-    private static boolean isRunning(String path) {
-        return ProcessHandle.allProcesses()
-                .anyMatch(process -> process.info().commandLine().orElse("").contains(path));
+        BackgroundProcesses.await(folder);
     }
 
     private List<String> options(String java, String command, String own) throws IOException {
-        Process script = started(java, command, own, "exec sh \"$(pwd -P)/bin/anachron\" $2");
+        Process script = started(java, command, own, "exec sh bin/anachron $2");
         return new String(script.getInputStream().readAllBytes(), UTF_8).lines().toList();
     }
 

@@ -87,7 +87,9 @@ final class FinalReadsJudge implements Judge {
             notKept -= Survivors.of(changes, lasting(ofKey, changes, result))
                     .kept()
                     .size();
-            if (isComplete(ofKey, key, result) && !hidesData(changes, result)) {
+            if (isComplete(ofKey, key, result)
+                    && !hidesData(changes, result)
+                    && !endsBeforeItsLog(ofKey, result)) {
                 Survivors survivors = Survivors.of(
                         changes, ofKey.stream().map(Operation::value).toList());
                 // Replicas that do not merge may have equal sums of different additions.
@@ -121,6 +123,23 @@ final class FinalReadsJudge implements Judge {
                 || Result.versions(result.setup().cluster())
                         .anyMatch(version ->
                                 version.has("witnesses") && version.number("witnesses") > 0);
+    }
+
+    /** Whether reads were decided in front of entries that had been chosen before. Acceptors still have these. */
+    private static boolean endsBeforeItsLog(List<Operation> reads, Result result) {
+        long first = reads.stream().mapToLong(Operation::invokedNanos).min().orElseThrow();
+        long last = reads.stream()
+                .mapToLong(read -> read.position().position())
+                .max()
+                .orElseThrow();
+        return reads.stream()
+                .anyMatch(read -> result.run()
+                        .trace()
+                        .of(Noted.class)
+                        .anyMatch(noted -> noted.atNanos() < first
+                                && noted.node().equals(read.servedBy())
+                                && noted.fact() instanceof Fact.Chosen chosen
+                                && chosen.proposal().position() > last));
     }
 
     /** What a leader of an earlier epoch has does not count, even if nothing ever stops it; nor does a copy in a cache. */
