@@ -9,6 +9,7 @@ import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.generated.Findings.Count;
 import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Stored.Holding;
@@ -227,6 +228,16 @@ final class FinalReadsJudge implements Judge {
 
     // Transactions
 
+    /** Whether a transaction without an answer may have written the same value. Then the value does not show this write. */
+    private static boolean hasUnansweredTwin(Action write, Result result) {
+        return result.operations().stream()
+                .filter(one -> one.outcome() == Outcome.INFO)
+                .flatMap(one -> ((Command.Transaction) one.command()).statements().stream())
+                .anyMatch(statement -> statement instanceof Statement.Write twin
+                        && twin.key().equals(write.key())
+                        && Value.of(twin.value()).equals(write.value()));
+    }
+
     private static void transactions(Result result, List<Action> reads, Findings findings) {
         Map<String, Value> values = new HashMap<>();
         reads.forEach(read -> values.put(read.key(), read.value()));
@@ -254,6 +265,8 @@ final class FinalReadsJudge implements Judge {
                                 result)))
                 .count();
         long kept = committed.stream()
+                .filter(one ->
+                        writes(one).stream().noneMatch(write -> hasUnansweredTwin(write, result)))
                 .filter(one -> ClientsView.tellsAll(result)
                         && writes(one).stream()
                                 .allMatch(write -> ValuesJudge.parts(
