@@ -76,7 +76,10 @@ final class CopyAuditor {
                                     .equals(heard.replicas())
                             && served.heard().stream()
                                     .noneMatch(one ->
-                                            one.version().equals(heard.change().version())
+                                            (one.version().equals(heard.change().version())
+                                                            && !isUsedAgain(
+                                                                    then.of(one.replica()),
+                                                                    heard.change()))
                                                     || isMadeOf(
                                                             one.version(),
                                                             heard.change().version())));
@@ -134,6 +137,12 @@ final class CopyAuditor {
                         .anyMatch(one -> one.equals(version)
                                 || isMadeOf(one, version)
                                 || (book.merged.contains(version) && !isReplacing(change)));
+    }
+
+    /** Whether a node has another command under the version of a change, as after a power cut. */
+    private static boolean isUsedAgain(Book book, Change change) {
+        Command held = book.commands.get(change.version());
+        return held != null && change.command() != null && !held.equals(change.command());
     }
 
     private static boolean isReplacing(Change change) {
