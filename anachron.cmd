@@ -88,7 +88,8 @@ set LATER="-Danachron.note=%NOTE%"
 rem The compiler's options for short and for long commands; the script "anachron" says why.
 set "TUNE="
 for %%C in (run shrink odds) do if "%~1"=="%%C" set "TUNE=-XX:TieredStopAtLevel=1"
-for %%C in (sweep explore test site) do if "%~1"=="%%C" set "TUNE=-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000"
+for %%C in (sweep hunt explore test site) do if "%~1"=="%%C" set "TUNE=-XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000"
+if "%~1"=="hunt" set "TUNE=%TUNE% -XX:-OmitStackTraceInFastThrow"
 if defined TUNE call :wasm %*
 rem JDK 19 and newer keep an archive of loaded classes by themselves.
 set "ARCHIVE="

@@ -5,7 +5,7 @@
 <header class="answer">
 <p class="kicker">@if(!index.isEmpty())<a href="${index}">All scenarios</a> · @endif${index.isEmpty() ? "Anachron report · " : ""}${page.imprint().scenario()}</p>
 <h1>${page.question()}</h1>
-@if(!page.story().isEmpty())<p class="cast">${page.story()}</p>@endif
+@if(!page.story().isEmpty())<p class="cast">@for(var part : ForSupport.of(page.storyParts()))@if(part.getIndex() % 2 == 1)<code>${part.get()}</code>@else${part.get()}@endif@endfor</p>@endif
 @template.reply(page = page)
 @template.words(words = page.words())
 @template.glance(variant = page.shown(), named = page.shown() != page.variants().get(0))

@@ -1,4 +1,4 @@
-@import dev.anachron.picture.chart.Chart.Section
+@import dev.anachron.picture.view.chart.Chart.Section
 @import dev.anachron.page.VariantView
 @import dev.anachron.page.PageView
 @param VariantView variant

@@ -4,7 +4,7 @@ import dev.anachron.page.VariantView.Caption;
 import dev.anachron.page.VariantView.Parties;
 import dev.anachron.page.VariantView.Step;
 import dev.anachron.page.VariantView.Why;
-import dev.anachron.picture.diagram.TimeSpan;
+import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Steps.Told;

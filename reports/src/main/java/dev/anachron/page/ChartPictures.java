@@ -1,10 +1,10 @@
 package dev.anachron.page;
 
 import dev.anachron.page.VariantView.Picture;
-import dev.anachron.picture.chart.Chart;
-import dev.anachron.picture.chart.Charts;
-import dev.anachron.picture.chart.Comparison;
-import dev.anachron.picture.chart.Comparisons;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.Charts;
+import dev.anachron.picture.view.chart.Comparison;
+import dev.anachron.picture.view.chart.Comparisons;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 

@@ -2,7 +2,7 @@ package dev.anachron.page;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
-import dev.anachron.picture.diagram.TimeSpan;
+import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.report.FaultEffects;
 
 import java.util.List;

@@ -5,15 +5,17 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.page.VariantView.Why;
-import dev.anachron.picture.diagram.Highlights;
-import dev.anachron.picture.diagram.TimeSpan;
-import dev.anachron.picture.summary.PictureSubject;
-import dev.anachron.picture.summary.PictureSubject.Feat;
-import dev.anachron.picture.summary.PictureSubject.Kind;
+import dev.anachron.picture.layout.TimeSpan;
+import dev.anachron.picture.view.summary.PictureSubject;
+import dev.anachron.picture.view.summary.PictureSubject.Feat;
+import dev.anachron.picture.view.summary.PictureSubject.Kind;
+import dev.anachron.picture.view.timeline.Highlights;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import java.util.Comparator;
@@ -97,11 +99,12 @@ record Focus(
      */
     private static Optional<Finding> counted(Judged judged, Subject subject) {
         Set<Integer> errors = SimilarViolations.counted(judged.dossier(), subject.name());
-        boolean told = judged.mostTelling()
-                .filter(finding -> judged.explains(finding))
-                .filter(finding ->
-                        judged.proof(finding).stream().anyMatch(one -> errors.contains(one.id())))
-                .isPresent();
+        boolean told = !subject.name().equals(ReturnedItems.NAME)
+                && judged.mostTelling()
+                        .filter(finding -> judged.explains(finding))
+                        .filter(finding -> judged.proof(finding).stream()
+                                .anyMatch(one -> errors.contains(one.id())))
+                        .isPresent();
         return told || errors.isEmpty()
                 ? Optional.empty()
                 : SimilarViolations.example(judged.dossier(), subject.name())
@@ -163,6 +166,14 @@ record Focus(
                         .thenComparing(Operation::version)
                         .thenComparing(Operation::id))
                 .orElse(null);
+    }
+
+    /** The steps of the story. Those of a counted error are its evidence, unless a story follows such an error. */
+    List<Evidence> steps(Judged judged) {
+        boolean counted =
+                Phrases.counts(finding.checker()) && !finding.checker().equals(ReturnedItems.NAME);
+        List<Evidence> steps = counted ? List.of() : judged.story(finding);
+        return steps.isEmpty() ? finding.verdict().evidence() : steps;
     }
 
     /** The stretch to enlarge. */

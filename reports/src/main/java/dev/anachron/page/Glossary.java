@@ -134,11 +134,13 @@ public final class Glossary {
         List<String> told = new ArrayList<>(known);
         List<String> sentences = new ArrayList<>();
         for (VariantRow row : rows) {
+            String prefix = "For ‘" + row.name() + "’: ";
             for (String meaning :
                     meanings(row.name() + " " + row.mark().text() + " " + row.brief())) {
                 if (!told.contains(meaning)) {
                     told.add(meaning);
-                    sentences.add("For ‘" + row.name() + "’: " + meaning);
+                    sentences.add(prefix + meaning);
+                    prefix = "";
                 }
             }
         }

@@ -46,7 +46,8 @@ record Harm(String subject) {
             "log-matching",
             "leader-append-only",
             "token-order",
-            "session-lifetime");
+            "session-lifetime",
+            "no-exceptions");
 
     /** Wrong or missing answers. A weak model comes before those that imply it. */
     private static final List<String> PASSING = List.of(

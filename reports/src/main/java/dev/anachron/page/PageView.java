@@ -1,7 +1,7 @@
 package dev.anachron.page;
 
 import dev.anachron.page.VariantView.Reference;
-import dev.anachron.picture.chart.Chart;
+import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.player.Film;
 import dev.anachron.player.FilmText;
 import dev.anachron.report.Judged;
@@ -92,6 +92,12 @@ public record PageView(
     /** Whether clients sent transactions, which have other figures than single reads and writes. */
     public boolean transactions() {
         return variants.stream().anyMatch(variant -> variant.row().hasTransactions());
+    }
+
+    /** The story in parts, of which every second one was between backquotes. */
+    public List<String> storyParts() {
+        String[] parts = story.split("`", -1);
+        return parts.length % 2 == 1 ? List.of(parts) : List.of(story);
     }
 
     /** Whether a node was elected in any variant. */

@@ -77,6 +77,7 @@ final class Phrases {
                     "only what was asked for decided",
                     "something decided that was not asked for"),
             promise("integrity", "every node decided once", "a node changed its decision"),
+            promise("no-exceptions", "no exception", "an exception in a node"),
             promise("token-order", "no write with an old token", "a write with an old token taken"),
             promise(
                     "leader-append-only",

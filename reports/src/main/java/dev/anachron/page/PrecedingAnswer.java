@@ -4,7 +4,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.page.VariantView.Step;
 import dev.anachron.page.VariantView.Why;
-import dev.anachron.picture.diagram.TimeSpan;
+import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.report.Judged;
 
 import java.util.ArrayList;

@@ -165,7 +165,10 @@ public record Reply(String word, List<Part> parts, String more) {
         }
         return switch (written.style()) {
             case "bad" -> report.scenario().told().unanswered().contains("") ? "" : "Yes.";
-            case "good" -> "Not in this run.";
+            case "good" ->
+                report.variants().size() > 1
+                        ? "Not in ‘" + first.variant().name() + "’."
+                        : "Not in this run.";
             default -> "";
         };
     }

@@ -54,19 +54,12 @@ public final class ReportSummary {
     /** The story of the violation that answers the question; empty if the variant has none. */
     public Optional<Story> story(Judged judged) {
         return Focus.of(judged, subject, headline(judged))
-                .map(Focus::finding)
-                .filter(finding -> !isNumberWithoutStory(finding, judged))
-                .map(finding -> story(judged, finding));
+                .filter(focus -> !isNumberWithoutStory(focus.finding(), judged))
+                .map(focus -> new Story(focus.finding(), focus.steps(judged)));
     }
 
     /** An expectation such as "latency above 0 ms" counts as a broken limit, but there is nothing to tell. */
     private static boolean isNumberWithoutStory(Finding finding, Judged judged) {
         return judged.limits().contains(finding) && !judged.unanswered().contains(finding);
-    }
-
-    private static Story story(Judged judged, Finding finding) {
-        boolean counted = Phrases.counts(finding.checker()); // its evidence is the story
-        List<Evidence> steps = counted ? List.of() : judged.story(finding);
-        return new Story(finding, steps.isEmpty() ? finding.verdict().evidence() : steps);
     }
 }

@@ -3,8 +3,8 @@ package dev.anachron.page;
 import dev.anachron.page.VariantView.MeasureView;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.page.VariantView.VerdictView;
-import dev.anachron.picture.model.Aligned;
-import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.figure.Aligned;
+import dev.anachron.picture.figure.Figure;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -8,11 +8,12 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
-import dev.anachron.picture.summary.PictureSubject.Kind;
+import dev.anachron.picture.view.summary.PictureSubject.Kind;
 import dev.anachron.report.Judged;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -82,7 +83,7 @@ final class SimilarViolations {
     }
 
     static Kind kind(Dossier dossier, Focus focus, Operation wrong) {
-        if (focus.finding().checker().equals("returned-items")) {
+        if (focus.finding().checker().equals(ReturnedItems.NAME)) {
             return Kind.RETURNED;
         }
         if (focus.finding().checker().equals(DOUBLE_CLAIMS)

@@ -1,7 +1,7 @@
 package dev.anachron.page;
 
 import dev.anachron.page.VariantView.Picture;
-import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Png;
 
 import java.util.ArrayList;
@@ -210,7 +210,6 @@ public record SiteView(
      */
     public record Thumbnail(String scene, String data, String alt) {
         private static final int WIDTH = 480;
-        private static final int HEIGHT = 270;
 
         /** What SVG needs in a file of its own, and not in a page. */
         private static final String XMLNS = " xmlns=\"http://www.w3.org/2000/svg\"";
@@ -248,7 +247,7 @@ public record SiteView(
         }
 
         private static Thumbnail of(Figure figure) {
-            byte[] png = Png.render(figure, WIDTH, HEIGHT);
+            byte[] png = Png.render(figure.drawing(), WIDTH);
             String data = Base64.getEncoder().encodeToString(png);
             return new Thumbnail("", "data:image/png;base64," + data, figure.alt());
         }

@@ -19,9 +19,6 @@ import java.util.Optional;
  * @param heardNanos when the last holder gave up; {@link SimTime#NEVER} if it did not
  */
 record TwoHolders(Operation earlier, Operation later, long heardNanos) {
-    /** The lock of the workload {@code election}. */
-    private static final String ELECTION = "election";
-
     /** The first time that this happened in a run. */
     static Optional<TwoHolders> of(Judged judged) {
         List<Operation> all = judged.run().history().operations();
@@ -68,11 +65,12 @@ record TwoHolders(Operation earlier, Operation later, long heardNanos) {
     /** Whether clients of the run compete for the lead and not for a lock. */
     static boolean elect(Judged judged) {
         return judged.run().history().operations().stream()
-                .anyMatch(one -> one.command().equals(new Command.Acquire(ELECTION)));
+                .anyMatch(
+                        one -> one.command().equals(new Command.Acquire(Command.Acquire.ELECTION)));
     }
 
     private boolean lead() {
-        return later.command().key().equals(ELECTION);
+        return later.command().key().equals(Command.Acquire.ELECTION);
     }
 
     /** A few words for a card. */

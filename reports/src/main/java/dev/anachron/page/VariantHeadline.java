@@ -6,7 +6,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Outages.Outage;
 import dev.anachron.check.measure.UnavailableFor;
 import dev.anachron.history.Operation;
-import dev.anachron.picture.summary.PictureSubject.Kind;
+import dev.anachron.picture.view.summary.PictureSubject.Kind;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;

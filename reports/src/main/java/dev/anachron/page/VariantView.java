@@ -9,15 +9,15 @@ import dev.anachron.engine.Run;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-import dev.anachron.picture.chart.Chart;
-import dev.anachron.picture.diagram.Highlights;
-import dev.anachron.picture.diagram.OperationTimeline;
-import dev.anachron.picture.diagram.TimeSpan;
-import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.render.Svg;
-import dev.anachron.picture.summary.PictureCause;
-import dev.anachron.picture.summary.PictureSubject;
-import dev.anachron.picture.summary.SummaryPicture;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.summary.PictureCause;
+import dev.anachron.picture.view.summary.PictureSubject;
+import dev.anachron.picture.view.summary.SummaryPicture;
+import dev.anachron.picture.view.timeline.Highlights;
+import dev.anachron.picture.view.timeline.OperationTimeline;
 import dev.anachron.player.Film;
 import dev.anachron.player.FilmRecorder;
 import dev.anachron.player.Recording;
@@ -167,7 +167,7 @@ public record VariantView(
          * @param place makes its ids differ from those of other drawings in the page
          */
         public String svg(String place) {
-            return Svg.render(figure, place + "-" + name);
+            return Svg.render(figure.drawing(), place + "-" + name);
         }
     }
 
@@ -374,9 +374,7 @@ public record VariantView(
 
     private static Why why(Judged judged, Focus focus) {
         var verdict = focus.finding().verdict();
-        boolean counted = Phrases.counts(focus.finding().checker()); // its evidence is the story
-        List<Evidence> steps = counted ? List.of() : judged.story(focus.finding());
-        List<Evidence> told = steps.isEmpty() ? verdict.evidence() : steps;
+        List<Evidence> told = focus.steps(judged);
         boolean waited = Waits.isAbout(focus.finding().checker());
         return new Why(
                 waited ? "What was waited for" : "Why it broke",
@@ -411,14 +409,15 @@ public record VariantView(
         TimeSpan span = focus != null
                 ? focus.span(run.simulatedNanos())
                 : reference == null ? null : reference.widened(0, run.simulatedNanos());
-        String overview = OperationTimeline.overview(judged, highlights, span);
+        String overview = Svg.render(OperationTimeline.overview(judged, highlights, span));
         if (span == null || span.lengthNanos() == 0) {
             return new Timeline(overview, "", "");
         }
         String heading = focus != null
                 ? "The moment of the violation, " + span.text()
                 : "The same moment here, " + span.text();
-        return new Timeline(overview, heading, OperationTimeline.closeUp(judged, highlights, span));
+        return new Timeline(
+                overview, heading, Svg.render(OperationTimeline.closeUp(judged, highlights, span)));
     }
 
     private static List<VerdictView> verdicts(Judged judged) {

@@ -13,7 +13,7 @@ import dev.anachron.page.VariantView.Parties;
 import dev.anachron.page.VariantView.Reference;
 import dev.anachron.page.VariantView.Step;
 import dev.anachron.page.VariantView.Why;
-import dev.anachron.picture.diagram.TimeSpan;
+import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Scenario.Variant;

@@ -226,6 +226,7 @@ public final class BlameText {
             case TRANSFER -> "transfer";
             case MEMBERSHIP -> "new member";
             case REMOVAL -> "removal";
+            case EXCEPTION -> "exception";
             case OTHER -> suspect.fault().what();
         };
     }

@@ -2,14 +2,17 @@ package dev.anachron.report;
 
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.fault.Trigger;
 import dev.anachron.fault.membership.Transfer;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.trace.ClusterTimeline;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The faults that had no effect in a run. */
 final class IdleFaults {
@@ -33,11 +36,27 @@ final class IdleFaults {
         return told(fault -> !isOfLeader(fault));
     }
 
+    /** The faults whose triggers never came. */
+    List<String> untriggered() {
+        List<String> waiting = new ArrayList<>();
+        for (int i = 0; i < planned.size(); i++) {
+            int number = i;
+            Trigger when = planned.get(i).when();
+            if (when != null
+                    && run.faults().stream().noneMatch(fault -> fault.planned() == number)) {
+                waiting.add("fault " + (i + 1) + " waited in vain for: " + when.text());
+            }
+        }
+        return waiting;
+    }
+
     private String told(Predicate<FaultReport> wanted) {
-        List<String> idle = run.faults().stream()
-                .filter(fault -> !fault.hadEffect())
-                .filter(wanted)
-                .map(FaultReport::strike)
+        List<String> idle = Stream.concat(
+                        run.faults().stream()
+                                .filter(fault -> !fault.hadEffect())
+                                .filter(wanted)
+                                .map(FaultReport::strike),
+                        untriggered().stream())
                 .toList();
         String some = idle.stream().limit(AT_MOST).collect(Collectors.joining("; "));
         int more = idle.size() - AT_MOST;

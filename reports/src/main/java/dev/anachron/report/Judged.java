@@ -5,6 +5,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.clock.ClockSteps;
+import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.measure.EmptyReads;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.txn.IsolationChecker;
@@ -52,8 +53,8 @@ public record Judged(
         Odds odds,
         Map<String, Causes> needs) {
     /** The promises whose violations clients can see. These always have a story. */
-    private static final List<String> EXPLAINED =
-            List.of("linearizable", "monotonic-reads", "durability", "mutual-exclusion");
+    private static final List<String> EXPLAINED = List.of(
+            "linearizable", "monotonic-reads", "durability", "mutual-exclusion", NoExceptions.NAME);
 
     private static final String DURABILITY = "durability";
 
@@ -256,7 +257,7 @@ public record Judged(
     public List<String> vacuity() {
         Stream<String> faults = undisturbed()
                 ? Stream.of(
-                        run.vacuous()
+                        allIdle()
                                 ? "no fault touched anything ("
                                         + new IdleFaults(run, variant.setup()).all() + ")"
                                 : "the nemesis drew no fault")
@@ -350,7 +351,7 @@ public record Judged(
 
     /** The faults without effect, as far as that may surprise, if others had one; empty for none. */
     public String inVain() {
-        return run.vacuous() ? "" : new IdleFaults(run, variant.setup()).surprising();
+        return allIdle() ? "" : new IdleFaults(run, variant.setup()).surprising();
     }
 
     /** Whether an expectation was met only because nothing could have broken the promise. */
@@ -364,7 +365,14 @@ public record Judged(
     private boolean undisturbed() {
         Drawn drawn = variant.drawn();
         boolean idleNemesis = !drawn.isNothing() && run.faults().isEmpty();
-        return run.vacuous() || idleNemesis;
+        return allIdle() || idleNemesis;
+    }
+
+    /** Whether there are faults, and each had no effect or never struck. */
+    private boolean allIdle() {
+        return run.vacuous()
+                || (run.faults().isEmpty()
+                        && !new IdleFaults(run, variant.setup()).untriggered().isEmpty());
     }
 
     private boolean untested(Expectation expectation) {

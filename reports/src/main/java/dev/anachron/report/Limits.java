@@ -26,10 +26,7 @@ public final class Limits {
         if (!expectation.demand().aboutNumber()) {
             return Optional.empty();
         }
-        Measure measure = Measures.with(Measures.ALL, Stream.of(subject)).stream()
-                .filter(one -> one.name().equals(subject))
-                .findFirst()
-                .orElse(null);
+        Measure measure = measure(subject).orElse(null);
         if (measure == null) {
             return Optional.empty();
         }
@@ -39,12 +36,8 @@ public final class Limits {
         }
         Compares demand = (Compares) expectation.demand();
         Relation relation = demand.relation();
-        boolean asksForMore = relation == Relation.MORE || relation == Relation.AT_LEAST;
-        boolean asksForTheWorse =
-                relation != Relation.EQUAL && asksForMore != measure.moreIsBetter();
-
         return Optional.of(
-                asksForTheWorse
+                asksForTheWorse(relation, measure)
                         ? new Limit(
                                 measure,
                                 subject + " " + opposite(relation).sign() + " " + bound,
@@ -53,6 +46,34 @@ public final class Limits {
                                 measure,
                                 subject + " " + relation.sign() + " " + bound,
                                 number -> relation.holds(number, demand.bound())));
+    }
+
+    private static Optional<Measure> measure(String name) {
+        return Measures.with(Measures.ALL, Stream.of(name)).stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst();
+    }
+
+    private static boolean asksForTheWorse(Relation relation, Measure measure) {
+        boolean asksForMore = relation == Relation.MORE || relation == Relation.AT_LEAST;
+        return relation != Relation.EQUAL && asksForMore != measure.moreIsBetter();
+    }
+
+    /**
+     * The demand that is met when an expectation's bound on bad values is exceeded: {@code > 0} for {@code lost-writes: "= 0"}.
+     * Empty if the expectation sets no such bound.
+     */
+    public static Optional<String> exceeded(Expectation expectation) {
+        if (!(expectation.demand() instanceof Compares demand)) {
+            return Optional.empty();
+        }
+        boolean none = demand.relation() == Relation.EQUAL && demand.bound() == 0;
+        Relation relation = none ? Relation.AT_MOST : demand.relation();
+        return measure(expectation.subject())
+                .filter(measure ->
+                        relation != Relation.EQUAL && !asksForTheWorse(relation, measure))
+                .map(measure ->
+                        opposite(relation).sign() + " " + expectation.written().bound());
     }
 
     private static Relation opposite(Relation relation) {

@@ -1,6 +1,7 @@
 package dev.anachron.result;
 
 import dev.anachron.check.txn.Transactions;
+import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
@@ -22,6 +23,7 @@ public final class HistoryJson {
      * @param file the file with the history
      * @param format the format of the file
      * @param model the model of its objects
+     * @param notes sentences about how the history was understood, and what was not judged
      */
     public static String text(
             String version,
@@ -29,7 +31,8 @@ public final class HistoryJson {
             String format,
             String model,
             History history,
-            List<Finding> findings) {
+            List<Finding> findings,
+            List<String> notes) {
         return text(
                 version,
                 file,
@@ -37,7 +40,8 @@ public final class HistoryJson {
                 model,
                 "operations",
                 ResultJson.operations(history),
-                findings);
+                findings,
+                notes);
     }
 
     /** The verdicts on a history of transactions as JSON. */
@@ -47,13 +51,14 @@ public final class HistoryJson {
             String format,
             String model,
             Transactions history,
-            List<Finding> findings) {
+            List<Finding> findings,
+            List<String> notes) {
         JsonObject transactions = new JsonObject();
         transactions.put("invoked", history.size());
         for (Outcome outcome : Outcome.values()) {
             transactions.put(outcome.text(), history.count(outcome));
         }
-        return text(version, file, format, model, "transactions", transactions, findings);
+        return text(version, file, format, model, "transactions", transactions, findings, notes);
     }
 
     private static String text(
@@ -63,7 +68,8 @@ public final class HistoryJson {
             String model,
             String counted,
             JsonObject counts,
-            List<Finding> findings) {
+            List<Finding> findings,
+            List<String> notes) {
         JsonObject node = new JsonObject();
         node.put("format", ResultJson.FORMAT);
         MadeBy.put(node, version);
@@ -71,6 +77,10 @@ public final class HistoryJson {
         node.put("writtenAs", format);
         node.put("model", model);
         node.set(counted, counts);
+        if (!notes.isEmpty()) {
+            JsonArray said = node.putArray("notes");
+            notes.forEach(said::add);
+        }
         node.set("verdicts", ResultJson.verdicts(findings));
         return node.pretty();
     }

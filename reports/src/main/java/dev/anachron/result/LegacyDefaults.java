@@ -11,7 +11,7 @@ import dev.anachron.page.TransactionCost;
 import dev.anachron.page.VariantHeadline;
 import dev.anachron.page.VariantView.Caption;
 import dev.anachron.page.VariantView.Parties;
-import dev.anachron.picture.summary.SummaryPicture;
+import dev.anachron.picture.view.summary.SummaryPicture;
 import java.util.Map;
 import tools.jackson.databind.InjectableValues;
 import tools.jackson.databind.cfg.MapperConfig;

@@ -14,7 +14,7 @@ final class MarkupValidator {
     private static final Pattern FILM = Pattern.compile("[A-Za-z0-9+/=]*");
     private static final Pattern TAG = Pattern.compile("<[^>]*>?");
     private static final Pattern DRAWN = Pattern.compile("</?(?:svg|rect|path|text|tspan|title)"
-            + "(?: (?:xmlns|role|viewBox|aria-label|class|x|y|dx|width|height|d|data-op|text-anchor)"
+            + "(?: (?:xmlns|role|viewBox|aria-label|class|x|y|dx|width|height|d|data-op|data-omitted|text-anchor)"
             + "=\"[^\"<>]*\")*/?>");
 
     private MarkupValidator() {}

@@ -6,7 +6,8 @@ import dev.anachron.page.TimelineFile;
 import dev.anachron.page.VariantView;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.page.VariantView.Timeline;
-import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.render.ContactSheet;
 import dev.anachron.picture.render.Svg;
 
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Renders a page's data: the page itself, and its pictures as separate files. */
@@ -55,11 +57,12 @@ public final class RenderedFiles {
     public static SortedMap<String, Content> pictures(PageView page, Rendering rendering) {
         RenderedFiles rendered = new RenderedFiles(rendering);
         // Pictures of all variants come first.
-        rendered.add("", page.pictures());
+        String scenario = page.imprint().scenario() + ", seed " + page.imprint().seed();
+        rendered.add("", scenario, page.pictures());
         boolean several = page.variants().size() > 1;
         for (VariantView variant : page.variants()) {
             String folder = several ? variant.row().name() + "/" : "";
-            rendered.add(folder, variant.charts());
+            rendered.add(folder, scenario, variant.charts());
             rendered.add(folder, variant.timeline());
         }
         rendered.addSheet();
@@ -82,25 +85,27 @@ public final class RenderedFiles {
                 .toList();
     }
 
-    private void add(String folder, List<Picture> pictures) {
+    private void add(String folder, String source, List<Picture> pictures) {
         List<Picture> chosen = pictures.stream()
                 .filter(picture -> rendering.has(picture.name()))
                 .toList();
-        List<ContactSheet.Slide> slides =
-                sheet.add(chosen.stream().map(Picture::figure).toList());
+        List<ContactSheet.Slide> slides = sheet.add(chosen.stream()
+                .<Supplier<Drawing>>map(picture -> () -> picture.figure().drawing(source))
+                .toList());
         for (int i = 0; i < chosen.size(); i++) {
-            add(folder, chosen.get(i), slides.get(i));
+            add(folder, source, chosen.get(i), slides.get(i));
         }
     }
 
-    private void add(String folder, Picture picture, ContactSheet.Slide slide) {
+    private void add(String folder, String source, Picture picture, ContactSheet.Slide slide) {
         Figure figure = picture.figure();
         files.put(
                 path(folder, picture.name(), "png"), Content.later(() -> Content.of(slide.png())));
         if (rendering.svg()) {
             files.put(
                     path(folder, picture.name(), "svg"),
-                    Content.later(() -> Content.of(Svg.render(figure, picture.name()))));
+                    Content.later(
+                            () -> Content.of(Svg.render(figure.drawing(source), picture.name()))));
         }
     }
 

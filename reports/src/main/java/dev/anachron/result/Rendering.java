@@ -1,9 +1,9 @@
 package dev.anachron.result;
 
-import dev.anachron.picture.chart.Chart;
-import dev.anachron.picture.chart.Charts;
-import dev.anachron.picture.chart.Comparison;
-import dev.anachron.picture.chart.Comparisons;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.Charts;
+import dev.anachron.picture.view.chart.Comparison;
+import dev.anachron.picture.view.chart.Comparisons;
 
 import java.util.List;
 import java.util.stream.Stream;

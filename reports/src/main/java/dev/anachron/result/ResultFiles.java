@@ -4,6 +4,8 @@ import dev.anachron.page.PageView;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,6 +19,7 @@ public final class ResultFiles {
 
     static final String SCENARIO = "scenario.yaml";
     static final String HISTORY = "history.jsonl";
+    private static final String HISTORY_EDN = "history.edn";
     static final String TRACE = "trace.jsonl";
     static final String CHARTS = "charts";
     static final String PAGE = "report.html";
@@ -55,12 +58,25 @@ public final class ResultFiles {
         return result.files;
     }
 
+    /** The paths of all files that a stored result can have. */
+    static List<String> paths(StoredResult result) {
+        List<String> paths = new ArrayList<>(List.of(RESULT, SCENARIO, PAGE, PAGE_DATA));
+        for (StoredResult.Variant variant : result.variants()) {
+            String folder = result.variants().size() > 1 ? variant.name() + "/" : "";
+            for (String name : List.of(SCENARIO, HISTORY_EDN, HISTORY, TRACE)) {
+                paths.add(folder + name);
+            }
+        }
+        paths.addAll(RenderedFiles.picturePaths(result));
+        return paths;
+    }
+
     private static String only(Report report, ScenarioTexts texts) {
         return texts.variant(report.variants().get(0).variant().name());
     }
 
     private void addRun(String folder, Judged judged) {
-        files.put(folder + "history.edn", HistoryEdn.of(judged.run()));
+        files.put(folder + HISTORY_EDN, HistoryEdn.of(judged.run()));
         files.put(folder + HISTORY, JsonLines.history(judged.run()));
         files.put(folder + TRACE, JsonLines.trace(judged.run().trace()));
     }

@@ -26,16 +26,6 @@ import java.util.stream.Stream;
  * scenario; folders with other files stay as they are.
  */
 public final class ResultFolder {
-    private static final List<String> OURS = List.of(
-            ResultFiles.RESULT,
-            ResultFiles.SCENARIO,
-            ResultFiles.PAGE,
-            ResultFiles.PAGE_DATA,
-            ResultFiles.CHARTS,
-            "history.edn",
-            "history.jsonl",
-            ResultFiles.TRACE);
-
     private final Path target;
 
     private ResultFolder(Path target) {
@@ -197,11 +187,24 @@ public final class ResultFolder {
             throw new CannotWriteException(named + " holds a result of '" + there.scenario()
                     + "', not of '" + scenario + "'; choose another --out");
         }
-        for (String name : names) {
-            if (!OURS.contains(name)
-                    && there.variants().stream().noneMatch(v -> v.name().equals(name))) {
-                throw new CannotWriteException(named + " holds '" + name
+        holdsOnly(ResultFiles.paths(there), "", named);
+    }
+
+    /** Refuses a folder with any other file or folder, however deep. */
+    private void holdsOnly(List<String> ours, String folder, Path named)
+            throws IOException, CannotWriteException {
+        for (String name : FreshFolder.names(target.resolve(folder))) {
+            String path = folder + name;
+            String below = path + "/";
+            boolean isFolder = Files.isDirectory(target.resolve(path));
+            if (isFolder
+                    ? ours.stream().noneMatch(one -> one.startsWith(below))
+                    : !ours.contains(path)) {
+                throw new CannotWriteException(named + " holds '" + path
                         + "', which is no part of a result; move it, or choose another --out");
+            }
+            if (isFolder) {
+                holdsOnly(ours, below, named);
             }
         }
     }

@@ -3,8 +3,8 @@ package dev.anachron.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.picture.chart.SampleMessages;
-import dev.anachron.picture.chart.SampleRuns;
+import dev.anachron.picture.view.chart.SampleMessages;
+import dev.anachron.picture.view.chart.SampleRuns;
 import org.junit.jupiter.api.Test;
 
 /** What is counted and what is promised are two things; where they differ, both are said. */

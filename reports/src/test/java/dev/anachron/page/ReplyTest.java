@@ -2,8 +2,8 @@ package dev.anachron.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.picture.chart.SampleElections;
-import dev.anachron.picture.chart.SampleRuns;
+import dev.anachron.picture.view.chart.SampleElections;
+import dev.anachron.picture.view.chart.SampleRuns;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Met;
 import dev.anachron.report.Report;

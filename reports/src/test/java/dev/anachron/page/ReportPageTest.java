@@ -2,9 +2,9 @@ package dev.anachron.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.picture.chart.SampleElections;
-import dev.anachron.picture.chart.SampleRuns;
-import dev.anachron.picture.summary.SummaryPicture;
+import dev.anachron.picture.view.chart.SampleElections;
+import dev.anachron.picture.view.chart.SampleRuns;
+import dev.anachron.picture.view.summary.SummaryPicture;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Report;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.page.SideBySideView.Parting;
 import dev.anachron.page.SideBySideView.Row;
-import dev.anachron.picture.chart.SampleRuns;
-import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.view.chart.SampleRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

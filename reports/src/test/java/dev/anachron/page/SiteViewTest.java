@@ -3,8 +3,8 @@ package dev.anachron.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.page.SiteView.Entry;
-import dev.anachron.picture.chart.SampleMessages;
-import dev.anachron.picture.chart.SampleRuns;
+import dev.anachron.picture.view.chart.SampleMessages;
+import dev.anachron.picture.view.chart.SampleRuns;
 import dev.anachron.report.Judged;
 import java.util.List;
 import java.util.stream.Stream;

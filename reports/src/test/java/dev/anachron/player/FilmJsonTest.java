@@ -3,7 +3,7 @@ package dev.anachron.player;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.page.PageView;
-import dev.anachron.picture.chart.SampleRuns;
+import dev.anachron.picture.view.chart.SampleRuns;
 import dev.anachron.report.Judged;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.anachron.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.picture.chart.SampleRuns;
+import dev.anachron.picture.view.chart.SampleRuns;
 import org.junit.jupiter.api.Test;
 
 /** What the whole run shows of each fault: who was elected, and what was under way, while it lasted. */

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
-import dev.anachron.picture.chart.SampleElections;
-import dev.anachron.picture.chart.SampleRuns;
-import dev.anachron.picture.model.Series;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.view.chart.SampleElections;
+import dev.anachron.picture.view.chart.SampleRuns;
 import dev.anachron.report.Report;
 import java.io.IOException;
 import java.io.OutputStream;

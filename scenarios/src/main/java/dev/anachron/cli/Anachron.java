@@ -33,7 +33,7 @@ import picocli.CommandLine.ScopeType;
         footer = {
             "  0    every expectation met; check: valid",
             "  1    some expectation not met; check: invalid; replay, verify, compare, test:",
-            "       runs differ",
+            "       runs differ; hunt: a finding",
             "  2    bad usage or invalid input",
             "  3    undecided",
             "  70   a fault of Anachron itself",
@@ -63,6 +63,7 @@ final class Anachron {
                     OddsCommand.class),
             new Group(
                     "Find out how often it breaks, or whether it can",
+                    HuntCommand.class,
                     SweepCommand.class,
                     MergeCommand.class,
                     ExploreCommand.class),

@@ -9,7 +9,9 @@ import dev.anachron.histories.ReadHistory;
 import dev.anachron.histories.ReadTransactions;
 import dev.anachron.histories.Rereadable;
 import dev.anachron.histories.StoredTransactions;
+import dev.anachron.histories.TimeUnit;
 import dev.anachron.histories.TransactionFile;
+import dev.anachron.histories.TransactionFile.Single;
 import dev.anachron.histories.Workload;
 import dev.anachron.load.Nearest;
 import dev.anachron.report.Judged.Finding;
@@ -74,6 +76,13 @@ final class CheckCommand implements Callable<Integer> {
     String initial;
 
     @Option(
+            names = "--time-unit",
+            paramLabel = "UNIT",
+            description = "The unit of :time in its events: ns (the default), us, ms or s.")
+    @Nullable
+    String timeUnit;
+
+    @Option(
             names = "--level",
             paramLabel = "NAME",
             description = "Judge by this model only, which then decides the exit code; may be"
@@ -104,8 +113,12 @@ final class CheckCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
 
+    /** What was passed over before the history was read. */
+    private final List<String> notes = new ArrayList<>();
+
     @Override
     public Integer call() throws Exception {
+        levels = levels.stream().map(LevelNames::ours).toList();
         levels.forEach(this::level);
         if (budget != null && budget < 1) {
             throw new ParameterException(
@@ -134,15 +147,23 @@ final class CheckCommand implements Callable<Integer> {
                             read.format().text(),
                             read.type().text(),
                             read.told(),
-                            findings));
+                            findings,
+                            notes(read.notes())));
         } else {
-            new VerdictText(terminal, read).print(findings, deciding);
+            new VerdictText(terminal, read).print(notes(read.notes()), findings, deciding);
         }
         return code(deciding);
     }
 
     /** Checks the name of a level before a long history is read. */
     private void level(String name) {
+        String stronger = LevelNames.stronger(name);
+        if (stronger != null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--level " + name + " is a level of Elle that is not judged here; it holds if "
+                            + stronger + " does");
+        }
         if (TransactionJudgement.level(name) == null) {
             named("level", name, allLevels());
         }
@@ -171,15 +192,19 @@ final class CheckCommand implements Callable<Integer> {
     private @Nullable ReadTransactions transactions(
             Path file, Rereadable content, HistoryFile.As as)
             throws IllFormedHistoryException, DamagedResultException {
-        boolean single =
-                !levels.isEmpty() && levels.stream().noneMatch(HistoryJudgement.levels()::contains);
+        Single single = levels.isEmpty()
+                ? Single.UNNAMED
+                : levels.stream().noneMatch(HistoryJudgement.levels()::contains)
+                        ? Single.ALL
+                        : Single.NONE;
         Workload workload = Workload.of(model);
         if (isOwn() && StoredTransactions.are(file)) {
             return new ReadTransactions(
                     file.toString(),
                     Format.ANACHRON,
                     Workload.REGISTERS,
-                    StoredTransactions.read(file));
+                    StoredTransactions.read(file),
+                    as);
         }
         return workload == null && as.type() != ObjectType.AUTO
                 ? null
@@ -201,11 +226,8 @@ final class CheckCommand implements Callable<Integer> {
             }
             asked.add(level);
         }
-        List<Finding> findings = read.workload() == Workload.BANK
-                ? TransactionJudgement.ofBank(read.transactions(), asked)
-                : TransactionJudgement.of(read.transactions(), asked, budget);
-        List<Finding> deciding =
-                TransactionJudgement.deciding(read.transactions(), findings, asked);
+        List<Finding> findings = TransactionJudgement.of(read, asked, budget);
+        List<Finding> deciding = TransactionJudgement.deciding(read.order(), findings, asked);
         if (json) {
             terminal.out()
                     .print(HistoryJson.text(
@@ -214,15 +236,19 @@ final class CheckCommand implements Callable<Integer> {
                             read.format().text(),
                             read.workload().text(),
                             read.transactions(),
-                            findings));
+                            findings,
+                            notes(read.notes())));
         } else {
-            new VerdictText(terminal, read).print(findings, deciding);
+            new VerdictText(terminal, read).print(notes(read.notes()), findings, deciding);
         }
         return code(deciding);
     }
 
     private HistoryFile.As as() {
         named("format", format, Format.names());
+        if (timeUnit != null && TimeUnit.of(timeUnit) == null) {
+            named("unit of time", timeUnit, TimeUnit.names());
+        }
         named(
                 "model",
                 model,
@@ -238,7 +264,27 @@ final class CheckCommand implements Callable<Integer> {
                         .filter(one -> one.text().equals(model))
                         .findFirst()
                         .orElse(ObjectType.AUTO),
-                initial);
+                initial,
+                timeUnit == null ? null : TimeUnit.of(timeUnit));
+    }
+
+    private List<String> notes(List<String> ofFile) {
+        return Stream.concat(notes.stream(), ofFile.stream()).toList();
+    }
+
+    /** Names the variants that the verdict does not cover, unless the user chose one. */
+    private void noteOthers(StoredResult stored) throws DamagedResultException {
+        if (variant != null || stored.variants().size() < 2) {
+            return;
+        }
+        String judged = stored.variant(null).name();
+        List<String> others = stored.variants().stream()
+                .map(StoredResult.Variant::name)
+                .filter(name -> !name.equals(judged))
+                .toList();
+        notes.add("Only variant " + judged + " was judged. Not judged: " + String.join(", ", others)
+                + "; add --variant " + others.get(0)
+                + (others.size() == 1 ? " to judge it." : " or another name to judge one."));
     }
 
     private void named(String what, String name, List<String> possible) {
@@ -253,7 +299,7 @@ final class CheckCommand implements Callable<Integer> {
     private Path file() throws DamagedResultException, IOException, IllFormedHistoryException {
         Path name = history.getFileName();
         boolean folder = Files.isDirectory(history);
-        if (!folder && (name == null || !name.toString().equals("result.json"))) {
+        if (!folder && (name == null || !name.toString().equals(JepsenFolder.RESULT))) {
             if (variant != null) {
                 throw new ParameterException(
                         spec.commandLine(),
@@ -262,22 +308,27 @@ final class CheckCommand implements Callable<Integer> {
             }
             return history;
         }
-        if (folder && !Files.exists(history.resolve("result.json"))) {
+        if (folder && !Files.exists(history.resolve(JepsenFolder.RESULT))) {
             Path stored = ofJepsen();
             if (stored != null) {
-                return stored;
+                return stored.endsWith(JepsenFolder.RESULT) ? ofResult(stored) : stored;
             }
         }
         Path parent = history.toAbsolutePath().normalize().getParent();
         if (folder
                 && parent != null
-                && !Files.exists(history.resolve("result.json"))
-                && Files.exists(parent.resolve("result.json"))) {
+                && !Files.exists(history.resolve(JepsenFolder.RESULT))
+                && Files.exists(parent.resolve(JepsenFolder.RESULT))) {
             throw new ParameterException(
                     spec.commandLine(),
                     history + " is a part of a result; expected the result and --variant " + name);
         }
-        StoredResult stored = StoredResult.read(history);
+        return ofResult(history);
+    }
+
+    private Path ofResult(Path result) throws DamagedResultException {
+        StoredResult stored = StoredResult.read(result);
+        noteOthers(stored);
         Path operations = stored.historyFile(stored.variant(variant));
         return !isOwn() && StoredTransactions.are(operations)
                 ? operations.resolveSibling("history.edn")

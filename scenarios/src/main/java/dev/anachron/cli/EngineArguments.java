@@ -10,7 +10,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options for the machines that run a sweep. */
+/** The options for the machines that run a sweep or a hunt. */
 final class EngineArguments {
     private static final String SPARK = "spark";
 

@@ -12,6 +12,7 @@ import dev.anachron.result.MadeBy;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.run.cause.Shrink;
+import dev.anachron.run.cause.Specimen;
 import dev.anachron.run.explore.Bounds;
 import dev.anachron.run.explore.Bounds.Order;
 import dev.anachron.run.explore.Counterexample;
@@ -169,7 +170,8 @@ final class ExploreCommand implements Callable<Integer> {
         Counterexample found = explored.counterexample();
         Specimen specimen = found == null ? null : specimen(found, name(loaded));
         if (specimen != null) {
-            specimen.write(folder, noReport ? Rendering.NOTHING : Rendering.USUAL);
+            specimen.write(
+                    folder, noReport ? Rendering.NOTHING : Rendering.USUAL, Shell.found(folder));
         }
         if (json) {
             terminal()
@@ -212,13 +214,13 @@ final class ExploreCommand implements Callable<Integer> {
         try (TraceStores stores = TraceStores.temporary()) {
             for (long stepNanos : STEPS_NANOS) {
                 Draft scenario = found.scenario(stepNanos).withText("name", name);
-                Specimen specimen = Specimen.of(scenario.yaml(), stores);
+                Specimen specimen = Specimen.of(scenario, stores);
                 Finding finding = specimen.finding(found.promise());
                 if (finding.verdict().status() == Verdict.Status.INVALID) {
                     String story = "Of all that can happen this breaks " + found.promise() + " in "
                             + found.steps().size() + " steps. "
                             + Shrink.story(specimen.judged(), finding);
-                    return Specimen.of(scenario.withStory(story).yaml(), stores);
+                    return Specimen.of(scenario.withStory(story), stores);
                 }
             }
             return null;

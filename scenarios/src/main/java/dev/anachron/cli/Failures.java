@@ -10,10 +10,12 @@ import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Nearest;
 import dev.anachron.load.Problem;
+import dev.anachron.load.UnreadableFileException;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.run.cause.NothingBrokenException;
 import dev.anachron.run.explore.UnexplorableException;
+import dev.anachron.run.hunt.UnhuntableException;
 import dev.anachron.run.sweep.EngineException;
 import java.io.File;
 import java.io.PrintWriter;
@@ -94,10 +96,12 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
             return Exit.USAGE;
         }
         if (e instanceof UnknownScenarioException
+                || e instanceof UnreadableFileException
                 || e instanceof CannotWriteException
                 || e instanceof EngineException
                 || e instanceof NothingBrokenException
                 || e instanceof UnexplorableException
+                || e instanceof UnhuntableException
                 || e instanceof NotExportableException
                 || e instanceof DamagedResultException) {
             err.println("anachron: " + e.getMessage());

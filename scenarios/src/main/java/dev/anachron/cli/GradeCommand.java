@@ -4,13 +4,11 @@ import dev.anachron.load.course.Lab;
 import dev.anachron.load.course.LabReader;
 import dev.anachron.run.grade.Grade;
 import dev.anachron.run.grade.Grading;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -38,7 +36,7 @@ final class GradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = Terminal.of(spec.commandLine());
-        Lab lab = lab();
+        Lab lab = LabReader.read(file);
         Grade grade = Grading.of(lab, student);
         terminal.out().println(lab.name() + " · " + student);
         for (Grade.Mark mark : grade.marks()) {
@@ -62,14 +60,5 @@ final class GradeCommand implements Callable<Integer> {
             grade.hint().forEach(line -> terminal.out().println("  " + line));
         }
         return grade.points() == lab.points() ? Exit.OK : Exit.NOT_MET;
-    }
-
-    private Lab lab() throws Exception {
-        try {
-            return LabReader.read(file);
-        } catch (IOException e) {
-            throw new ParameterException(
-                    spec.commandLine(), "there is no lab '" + file + "' that can be read");
-        }
     }
 }

@@ -61,6 +61,11 @@ public final class Jar {
         return switch (command) {
             case "run", "shrink", "odds" -> SHORT;
             case "sweep", "explore", "test", "site" -> many();
+            // Findings are told apart by their lines, which Java omits from exceptions that hot
+            // code throws often.
+            case "hunt" ->
+                Stream.concat(many().stream(), Stream.of("-XX:-OmitStackTraceInFastThrow"))
+                        .toList();
             default -> List.of();
         };
     }

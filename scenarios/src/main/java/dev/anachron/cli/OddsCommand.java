@@ -3,10 +3,10 @@ package dev.anachron.cli;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.Loaded;
-import dev.anachron.picture.chart.odds.OddsChart;
-import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Png;
 import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.view.chart.odds.OddsChart;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Odds;
@@ -89,8 +89,8 @@ final class OddsCommand implements Callable<Integer> {
             }
             file.write(
                     picture.toString().endsWith(".svg")
-                            ? Content.of(Svg.render(figure, "odds"))
-                            : Content.of(Png.render(figure)));
+                            ? Content.of(Svg.render(figure.drawing(), "odds"))
+                            : Content.of(Png.render(figure.drawing())));
             line("Picture: " + picture);
         }
         return Exit.OK;

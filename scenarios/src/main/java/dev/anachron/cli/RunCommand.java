@@ -168,12 +168,17 @@ final class RunCommand implements Callable<Integer> {
         // The results come first: drawing the pictures takes longer than finding them.
         Optional<ShortTranscript> summary = json ? Optional.empty() : tell(report);
         headline.works("writing the result");
-        if (noReport) {
-            ResultWriter.write(report, loaded, request, folder, Rendering.NOTHING);
-        } else {
-            showAndWrite(report, loaded, request, folder);
+        EarlierFiles earlier = EarlierFiles.in(folder);
+        try {
+            if (noReport) {
+                ResultWriter.write(report, loaded, request, folder, Rendering.NOTHING);
+            } else {
+                showAndWrite(report, loaded, request, folder);
+            }
+        } finally {
+            headline.rests();
+            earlier.tellRemoved(terminal().err());
         }
-        headline.rests();
         if (json) {
             terminal().out().print(ResultJson.text(report));
         } else {

@@ -8,6 +8,7 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,11 @@ final class ScenarioArguments {
     private List<String> notices = List.of();
 
     Loaded load() throws UnknownScenarioException, InvalidScenarioException {
-        Loaded loaded = ScenarioLoader.load(new Library().find(scenario), overrides());
+        Source source = new Library().find(scenario);
+        Loaded loaded = ScenarioLoader.load(source, overrides());
+        if (OwnProtocols.changeFor(loaded.scenario())) {
+            loaded = ScenarioLoader.load(source, overrides());
+        }
         notices = loaded.notices();
         return loaded;
     }

@@ -1,7 +1,9 @@
 package dev.anachron.cli;
 
 import dev.anachron.library.OwnProtocols;
+import dev.anachron.run.Runs;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -24,5 +26,15 @@ public final class Shell {
         OwnProtocols.inUse()
                 .forEach(place -> text.append(" --with ").append(quoted(place.toString())));
         return text.toString();
+    }
+
+    /** The origin of a result whose scenario a search has written. */
+    static Runs.Maker found(Path folder) {
+        return new Runs.Maker(
+                Version.text(),
+                command(
+                        "anachron run " + quoted(folder.resolve("scenario.yaml").toString()),
+                        List.of(),
+                        List.of()));
     }
 }

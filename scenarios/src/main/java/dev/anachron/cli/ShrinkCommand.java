@@ -1,6 +1,7 @@
 package dev.anachron.cli;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
@@ -9,10 +10,10 @@ import dev.anachron.result.ResultFolder;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
-import dev.anachron.run.cause.Blaming;
 import dev.anachron.run.cause.Shrink;
 import dev.anachron.run.cause.Shrink.Budget;
 import dev.anachron.run.cause.Shrink.Shrunk;
+import dev.anachron.run.cause.Specimen;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
 import java.nio.file.Path;
@@ -134,15 +135,12 @@ final class ShrinkCommand implements Callable<Integer> {
         }
     }
 
-    /** Runs the smallest scenario twice: once to get its story, then with the story in it. */
     private int write(Broken broken, Shrunk shrunk, TraceStores stores, Path folder)
             throws Exception {
-        String promise = broken.finding().checker();
-        Specimen told = Specimen.of(shrunk.yaml(), stores);
-        Specimen smallest = Specimen.of(
-                Shrink.told(shrunk.yaml(), told.judged(), told.finding(promise)), stores);
-        Judged judged = Blaming.of(smallest.judged(), told.finding(promise));
-        new Specimen(smallest.loaded(), judged).write(folder, Rendering.USUAL);
+        Specimen smallest =
+                Specimen.told(Draft.of(shrunk.yaml()), broken.finding().checker(), stores);
+        Judged judged = smallest.judged();
+        smallest.write(folder, Rendering.USUAL, Shell.found(folder));
         line("It still is with " + size(judged) + ":");
         line("");
         smallest.loaded().resolvedYaml().lines().forEach(line -> line("  " + line));
@@ -157,7 +155,7 @@ final class ShrinkCommand implements Callable<Integer> {
     }
 
     /** {@code 3 nodes, 2 clients, 4 operations and 1 fault, within 602ms}. */
-    private static String size(Judged judged) {
+    static String size(Judged judged) {
         Setup setup = judged.variant().setup();
         List<String> counts = new ArrayList<>(List.of(
                 count(setup.cluster().nodes().size(), "node"),

@@ -146,8 +146,7 @@ final class SiteCommand implements Callable<Integer> {
         if (syllabus == null) {
             return Courses.shipped(names);
         }
-        String text = SavedText.read(syllabus.toString(), "a syllabus");
-        return SyllabusReader.read(new Source(syllabus.toString(), text, true), names);
+        return SyllabusReader.read(SavedText.source(syllabus.toString(), "a syllabus"), names);
     }
 
     /**

@@ -9,10 +9,12 @@ import dev.anachron.run.sweep.Grid;
 import dev.anachron.run.sweep.Plan;
 import dev.anachron.run.sweep.Sweep;
 import dev.anachron.run.sweep.SweepFiles;
+import dev.anachron.run.sweep.Task;
 import dev.anachron.run.sweep.Trials;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Design.Part;
+import dev.anachron.sweep.RunLine.Ending;
 import dev.anachron.sweep.Summary;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,7 +94,8 @@ final class SweepCommand implements Callable<Integer> {
         Design design = design(trials, grid);
         Plan plan = new Plan(design, trials, (cell, seed) -> replay(cell, grid, seed));
         Path folder = out == null ? folder(design) : out;
-        try (Crew crew = machines.engine.crew(trials, machines.master, arguments.jobs);
+        try (Crew<Task, List<Ending>> crew =
+                        machines.engine.crew(trials, machines.master, arguments.jobs);
                 SweepFolder into = SweepFolder.begin(folder, design, resume)) {
             into.discardedVersion()
                     .ifPresent(version -> terminal()

@@ -64,6 +64,7 @@ final class TestText {
 
     private void details(Compared one) {
         one.parting().ifPresent(new Partings(terminal, "then", "now")::print);
+        one.corrections().forEach(correction -> line("    " + correction));
         for (Changed changed : one.verdicts()) {
             line("    " + sentence(changed));
         }

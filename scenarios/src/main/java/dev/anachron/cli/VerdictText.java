@@ -14,6 +14,7 @@ import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.Transactions;
+import dev.anachron.histories.Format;
 import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;
 import dev.anachron.histories.ReadTransactions;
@@ -52,7 +53,8 @@ final class VerdictText {
         this.terminal = terminal;
         this.levels = Lattice.MAP;
         this.file = read.file();
-        this.contents = read.format().title() + ", " + read.type().text() + ", "
+        this.contents = read.format().title() + ", "
+                + (read.type() == ObjectType.AUTO ? "" : read.type().text() + ", ")
                 + size(read.told(), read.type());
         this.remark = read.remark() == null
                 ? null
@@ -68,12 +70,9 @@ final class VerdictText {
         this.file = read.file();
         this.contents = read.format().title() + ", " + read.workload().title() + ", "
                 + size(read.transactions());
-        this.remark = !read.transactions().timed()
+        this.remark = read.format() == Format.PLUME
                 ? "It does not say when; only the order of each session is known."
-                : read.backNanos() > 0
-                        ? "Its times go back by " + SimTime.span(read.backNanos())
-                                + "; the order of its events counts."
-                        : null;
+                : null;
         this.versioned = false;
         this.lines = read.transactions()::line;
     }
@@ -81,11 +80,13 @@ final class VerdictText {
     /**
      * Prints the verdict, then all findings.
      *
+     * @param notes sentences about how the history was understood
      * @param deciding the findings that decide the exit code
      */
-    void print(List<Finding> findings, List<Finding> deciding) {
+    void print(List<String> notes, List<Finding> findings, List<Finding> deciding) {
         line(conclusion(deciding));
         line(terminal.bold(Terminal.harmless(file)) + ": " + contents);
+        notes.forEach(note -> line(Terminal.harmless(note)));
         if (remark != null) {
             line(remark);
         }

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * {@code #_}. JSON is read as the equivalent EDN: {@code {"f": null}} is {@code {:f nil}}.
  */
 final class EdnReader {
-    /** The greatest depth of nested values. */
-    private static final int DEEPEST = 100;
-
     /** The greatest exponent of a number, more than any language has. */
     private static final int LARGEST = 400;
 
@@ -89,7 +86,7 @@ final class EdnReader {
         while (true) {
             int next = in.peek();
             if (next == ';' || next == '`' || (json && (next == '#' || next == '/'))) {
-                in.restOfLine();
+                Limits.skipLine(in);
             } else if (next == ',' || (json && next == ':') || isSpace(next) || invisible(next)) {
                 in.read();
             } else {
@@ -113,16 +110,15 @@ final class EdnReader {
         skipSpace();
         int line = in.line();
         int column = in.column();
-        if (depth > DEEPEST) {
-            throw new MalformedException(
-                    line, column, "more than " + DEEPEST + " values within each other");
+        if (depth > Limits.DEPTH) {
+            throw Limits.tooDeep(line, column);
         }
         return switch (in.peek()) {
             case '{' -> new Edn.Fields(pairs(depth, line, column), line, column);
             case '[' -> new Edn.Vec(items(']', depth, line, column), line, column);
             case '(' -> new Edn.Vec(items(')', depth, line, column), line, column);
             case '"' -> new Edn.Str(string(line, column), line, column);
-            case '\\' -> new Edn.Word(character(), line, column);
+            case '\\' -> new Edn.Word(character(line, column), line, column);
             case '#' -> dispatched(depth, line, column);
             case '^' -> {
                 in.read();
@@ -183,7 +179,7 @@ final class EdnReader {
             throw new MalformedException(
                     last.line(),
                     last.column(),
-                    last.text() + " has no value; expected one"
+                    OperationPayload.shortened(last) + " has no value; expected one"
                             + (last instanceof Edn.Num ? "." + NO_COMMA : ""));
         }
         boolean few = items.size() <= 20;
@@ -233,7 +229,8 @@ final class EdnReader {
                 in.read();
                 yield atom(line, column); // ##NaN
             }
-            case '\'' -> new Edn.Word("#" + word(), line, column); // a variable of Clojure
+            case '\'' ->
+                new Edn.Word("#" + word(line, column), line, column); // a variable of Clojure
             case '"' -> new Edn.Word("#" + expression(line, column), line, column);
             case '_' -> {
                 in.read();
@@ -241,7 +238,7 @@ final class EdnReader {
                 yield DISCARDED;
             }
             default -> {
-                word(); // a tag
+                word(line, column); // a tag
                 yield value(depth + 1);
             }
         };
@@ -258,7 +255,7 @@ final class EdnReader {
             }
             int next = in.read();
             before = next == '\\' && before == '\\' ? 0 : next;
-            text.appendCodePoint(next);
+            append(text, next, line, column);
         }
         return text.appendCodePoint(in.read()).toString();
     }
@@ -276,18 +273,27 @@ final class EdnReader {
             }
             int next = in.read();
             open += next == '<' ? 1 : next == '>' ? -1 : 0;
-            text.appendCodePoint(next);
+            append(text, next, line, column);
         } while (open > 0);
         return text.toString();
     }
 
-    private String character() throws IOException, MalformedException {
+    private String character(int line, int column) throws IOException, MalformedException {
         token.setLength(0);
         token.appendCodePoint(in.read());
-        do {
-            token.appendCodePoint(in.read());
-        } while (!ends(in.peek()));
-        return intern();
+        if (in.peek() == Characters.END) {
+            throw ended(line, column, "a character");
+        }
+        token.appendCodePoint(in.read());
+        return rest(line, column);
+    }
+
+    private static void append(StringBuilder text, int character, int line, int column)
+            throws MalformedException {
+        if (text.length() >= Limits.TEXT) {
+            throw Limits.tooLong("text", Limits.TEXT, line, column);
+        }
+        text.appendCodePoint(character);
     }
 
     private String string(int line, int column) throws IOException, MalformedException {
@@ -302,7 +308,7 @@ final class EdnReader {
                                 + " file" + CUT_OFF);
             }
             int next = in.read();
-            token.appendCodePoint(next == '\\' ? escaped() : next);
+            append(token, next == '\\' ? escaped() : next, line, column);
         }
         in.read();
         return token.length() < 40 ? intern() : token.toString();
@@ -350,7 +356,10 @@ final class EdnReader {
                 return new Edn.Num(number, line, column);
             }
         }
-        String word = rest();
+        String word = rest(line, column);
+        if (word.isEmpty() && in.peek() == Characters.END) {
+            throw ended(line, column, "a value");
+        }
         if (word.isEmpty()) {
             String odd = Character.toString(in.read());
             throw new MalformedException(line, column, "'" + odd + "' begins no value");
@@ -366,18 +375,19 @@ final class EdnReader {
                     Lookalikes.name(first) + "; expected " + (char) Lookalikes.meant(first)
                             + ", as programs write it");
         }
-        boolean numeric = first >= '0' && first <= '9';
+        return isNumeric(word) ? number(word, line, column) : new Edn.Word(word, line, column);
+    }
+
+    private static boolean isNumeric(CharSequence word) {
+        char first = word.charAt(0);
         boolean signed = (first == '-' || first == '+') && word.length() > 1;
-        if (numeric || (signed && Character.isDigit(word.charAt(1)))) {
-            return number(word, line, column);
-        }
-        return new Edn.Word(word, line, column);
+        return (first >= '0' && first <= '9') || (signed && Character.isDigit(word.charAt(1)));
     }
 
     /** Reads digits, and returns their number if there are not too many. */
     private long digits() throws IOException, MalformedException {
         long number = 0;
-        while (in.peek() >= '0' && in.peek() <= '9') {
+        while (in.peek() >= '0' && in.peek() <= '9' && token.length() < DIGITS) {
             int digit = in.read();
             token.append((char) digit);
             number = 10 * number + digit - '0';
@@ -423,22 +433,26 @@ final class EdnReader {
                 return new Edn.Num(number.longValueExact(), line, column);
             }
             return new Edn.Word(number.toPlainString() + (whole ? "" : ".0"), line, column);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException | ArithmeticException e) {
             return new Edn.Word(word, line, column); // 1/2, or 0x1F
         }
     }
 
-    private String word() throws IOException, MalformedException {
+    private String word(int line, int column) throws IOException, MalformedException {
         token.setLength(0);
-        return rest();
+        return rest(line, column);
     }
 
-    /** Reads the rest of a word. */
-    private String rest() throws IOException, MalformedException {
+    /** Reads the rest of a word. An invisible character is damage after ASCII, but a joiner in other scripts. */
+    private String rest(int line, int column) throws IOException, MalformedException {
         while (!ends(in.peek())) {
             int next = in.read();
-            if (!invisible(next)) {
-                token.appendCodePoint(next);
+            if (!invisible(next)
+                    || (!token.isEmpty() && token.charAt(token.length() - 1) >= 0x80)) {
+                append(token, next, line, column);
+            }
+            if (token.length() > Limits.NUMBER && isNumeric(token)) {
+                throw Limits.tooLong("number", Limits.NUMBER, line, column);
             }
         }
         return intern();

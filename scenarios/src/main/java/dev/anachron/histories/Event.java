@@ -52,13 +52,23 @@ record Event(
         }
         Edn error = map.get(":error");
         return new Event(
-                map.get(":process"),
+                given(map.get(":process")),
                 map.get(":type"),
-                map.get(":f"),
+                given(map.get(":f")),
                 map.get(":value"),
                 error == null || error instanceof Edn.Nil ? null : error.text(),
                 map,
                 map);
+    }
+
+    /** Jepsen prints a field that was not given as nil. */
+    private static @Nullable Edn given(@Nullable Edn field) {
+        return field instanceof Edn.Nil ? null : field;
+    }
+
+    /** Whether it is a transaction without {@code :f}, as Elle allows. */
+    boolean isUnnamedTransaction() {
+        return function == null && MicroOperations.are(value);
     }
 
     private static String notKeyword(Edn key) {
@@ -122,6 +132,7 @@ record Event(
                 String key = fields.entries().get(i).text();
                 if (!NEEDED.contains(key)
                         && (keyword.equals(Nearest.of(key, List.of(keyword)))
+                                || FieldNames.beginAlike(key.substring(1), keyword.substring(1))
                                 || keyword.equals(OTHER_WORDS.get(key.toLowerCase(Locale.ROOT))))) {
                     return "; is " + key + " meant to be it?";
                 }

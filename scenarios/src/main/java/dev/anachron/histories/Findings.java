@@ -5,7 +5,9 @@ import dev.anachron.text.MalformedException;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Collects the problems of a history up to a limit, so that reading can continue after each. */
 final class Findings {
@@ -14,6 +16,8 @@ final class Findings {
 
     private final String file;
     private final List<Problem> found = new ArrayList<>();
+
+    private final Set<String> notes = new LinkedHashSet<>();
 
     Findings(String file) {
         this.file = file;
@@ -31,6 +35,17 @@ final class Findings {
         if (!full()) {
             found.add(new Problem(file, line, column, text));
         }
+    }
+
+    /** Notes how the history was understood, if the user might expect something else. */
+    void note(String sentence) {
+        if (notes.size() < AT_MOST) {
+            notes.add(sentence);
+        }
+    }
+
+    List<String> notes() {
+        return List.copyOf(notes);
     }
 
     /** Whether the limit is reached. */

@@ -5,13 +5,12 @@ import dev.anachron.check.lost.NothingLost;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.load.SavedText;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,9 +31,18 @@ public final class HistoryFile {
      * The user's statements about a file.
      *
      * @param initial the initial value of all objects, in EDN; null for none
+     * @param timeUnit the unit of {@code :time}; null if the user named none
      */
     public record As(
-            Format format, ObjectType type, @Nullable String initial) {
+            Format format,
+            ObjectType type,
+            @Nullable String initial,
+            @Nullable TimeUnit timeUnit) {
+        /** Statements without a unit of time. */
+        public As(Format format, ObjectType type, @Nullable String initial) {
+            this(format, type, initial, null);
+        }
+
         /** No statements: the content decides. */
         public static final As IT_SAYS = new As(Format.AUTO, ObjectType.AUTO, null);
     }
@@ -64,14 +72,10 @@ public final class HistoryFile {
             return read(Recognition.of(Unpacked.beginning(in), as.format()), in);
         } catch (MalformedException e) {
             findings.add(e);
-        } catch (NoSuchFileException e) {
-            findings.add(0, 0, "there is no such file");
-        } catch (AccessDeniedException e) {
-            findings.add(0, 0, "may not be read by you");
         } catch (ZipException | EOFException e) {
             findings.add(0, 0, "is compressed by gzip, and damaged or cut off");
         } catch (IOException e) {
-            findings.add(0, 0, "cannot be read; expected a file");
+            findings.add(0, 0, SavedText.reason(file.name(), e));
         }
         findings.throwIfAny();
         throw new AssertionError("nothing was read, and nothing was wrong");
@@ -79,10 +83,12 @@ public final class HistoryFile {
 
     private ReadHistory read(Recognition recognised, InputStream in)
             throws IOException, MalformedException, IllFormedHistoryException {
-        Characters characters = new Characters(in);
         if (recognised.layout() == Recognition.Layout.OPERATIONS) {
             JsonHistory json = JsonHistory.of(as.type());
-            json.read(characters, findings);
+            json.read(new Characters(in), findings);
+            if (as.timeUnit() != null) {
+                findings.note(Times.UNUSED);
+            }
             return settled(
                     recognised.format(),
                     as.type(),
@@ -90,7 +96,8 @@ public final class HistoryFile {
                     null,
                     new History(json.operations(), json.circumstances()),
                     json.lines(),
-                    null);
+                    null,
+                    KnownOrder.ALL);
         }
         if (recognised.layout() == Recognition.Layout.PLUME) {
             throw new MalformedException(
@@ -99,12 +106,13 @@ public final class HistoryFile {
                     "Plume's text does not say when anything happened, so only isolation levels can be"
                             + " judged; expected --level with one of them, or none");
         }
-        Pairing pairing = new Pairing(findings);
-        readInto(pairing, recognised.layout(), characters, findings);
-        if (pairing.otherOrder()) {
+        EventFile events = new EventFile(file, recognised.layout());
+        Pairing pairing = new Pairing(as.timeUnit(), events.order(), findings);
+        events.readInto(pairing, findings);
+        if (events.otherOrder()) {
             findings = new Findings(file.name());
-            pairing = new Pairing(findings);
-            ByIndex.readInto(pairing, file, recognised.layout(), findings);
+            pairing = new Pairing(as.timeUnit(), events.order(), findings);
+            events.sortInto(pairing, findings);
         }
         findings.throwIfAny();
         List<Recorded> recorded = pairing.operations();
@@ -117,7 +125,8 @@ public final class HistoryFile {
                 pairing.remark(),
                 new History(translation.operations(), pairing.circumstances()),
                 translation.lines(),
-                converging(recorded, translation));
+                converging(recorded, translation),
+                events.order());
         return translation.addsByWriting() ? read.inOrder() : read;
     }
 
@@ -169,7 +178,8 @@ public final class HistoryFile {
             @Nullable String remark,
             History read,
             List<Integer> lines,
-            @Nullable NothingLost kept)
+            @Nullable NothingLost kept,
+            KnownOrder order)
             throws IllFormedHistoryException {
         List<Operation> operations = read.operations();
         findings.throwIfAny();
@@ -192,7 +202,9 @@ public final class HistoryFile {
                 remark,
                 history,
                 allLines,
-                kept == null ? NothingLost.ofSets(history) : kept);
+                kept == null ? NothingLost.ofSets(history) : kept,
+                order,
+                findings.notes());
     }
 
     /** Reads a value of an option, whose errors are not errors of the file. */

@@ -54,7 +54,9 @@ final class Increments {
     }
 
     private void tries(@Nullable Edn key, int number) {
-        if (key != null) {
+        if (key instanceof Edn.Fields) { // a result without an invocation
+            each(key, (one, unused) -> tried.merge(one, number, Integer::sum));
+        } else if (key != null) {
             tried.merge(micro.keyOf(key), number, Integer::sum);
         }
     }

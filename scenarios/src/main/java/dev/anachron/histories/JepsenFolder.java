@@ -31,10 +31,13 @@ public final class JepsenFolder {
     /** The depth of a run's files below {@code store}. */
     private static final int DEEP = 3;
 
+    /** The file by which a result of Anachron is recognised. All its variants count as one run. */
+    public static final String RESULT = "result.json";
+
     private JepsenFolder() {}
 
     /**
-     * The history in a folder; null if there is none.
+     * The history in a folder, or the {@link #RESULT} of the only result in it; null if there is none.
      *
      * @throws IllFormedHistoryException if there are several, and no link names the latest
      */
@@ -59,7 +62,11 @@ public final class JepsenFolder {
                     .sorted()
                     .toList();
             for (Path run : folders) {
-                Path history = ofRun(run);
+                Path result = run.resolve(RESULT);
+                Path history =
+                        Files.isRegularFile(result) && Files.exists(run.resolve("scenario.yaml"))
+                                ? result
+                                : ofRun(run);
                 // A run with several objects also has a history for each of them, in subfolders.
                 if (history != null && runs.keySet().stream().noneMatch(run::startsWith)) {
                     runs.put(run, history);

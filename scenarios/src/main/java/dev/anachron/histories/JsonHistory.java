@@ -44,6 +44,10 @@ final class JsonHistory {
     /** A comment, or a mark around code in Markdown. */
     private static final Pattern NOTE = Pattern.compile("^\\s*(?:```|//|#)");
 
+    /** A read without a value returned nil, unless it has its answer under one of these names. */
+    private static final List<String> OTHER_WORDS_FOR_VALUE =
+            List.of("result", "output", "answer", "response", "returned", "val", "v");
+
     private final ObjectType type;
     private final boolean transactions;
     private final SortedSet<Integer> aborted = new TreeSet<>();
@@ -65,6 +69,15 @@ final class JsonHistory {
 
         int column(String field) {
             return Math.max(1, text.indexOf('"' + field + '"') + 1);
+        }
+
+        /** Reports misspelt fields; returns whether the line cannot be read because of them. */
+        boolean misspelt(FieldNames names) {
+            boolean misspelt = false;
+            for (String name : node.propertyNames()) {
+                misspelt |= names.meant(name, node::has, "", number, () -> column(name)) != null;
+            }
+            return misspelt;
         }
 
         /** Whether it has an answer, which is optional. */
@@ -113,27 +126,31 @@ final class JsonHistory {
 
     /** Reads all lines, skips remarks, and continues after a problem. */
     void read(Characters in, Findings findings) throws IOException, MalformedException {
+        FieldNames names = FieldNames.ofOperations(findings);
         while (in.peek() != Characters.END && !findings.full()) {
             int number = in.line();
-            String text = in.restOfLine();
+            String text = Limits.line(in);
             if (text.isBlank() || NOTE.matcher(text).find() || Noise.is(text)) {
                 continue;
             }
             try {
-                take(text, number, in.peek() == Characters.END);
+                Line line =
+                        new Line(text, number, object(text, number, in.peek() == Characters.END));
+                if (!line.misspelt(names)) {
+                    take(line);
+                }
             } catch (MalformedException e) {
                 findings.add(e);
             }
         }
     }
 
-    /**
-     * Reads one line.
-     *
-     * @param endsFile whether the file ends with it, and so may have been cut off
-     */
-    void take(String text, int number, boolean endsFile) throws MalformedException {
-        Line line = new Line(text, number, object(text, number, endsFile));
+    /** Reads one line as a run wrote it. */
+    void take(String text, int number) throws MalformedException {
+        take(new Line(text, number, object(text, number, false)));
+    }
+
+    private void take(Line line) throws MalformedException {
         Operation operation = operation(line);
         check(operation, line);
         if (operations.isEmpty()) {
@@ -143,12 +160,12 @@ final class JsonHistory {
             aborted.add(operation.id());
         }
         operations.add(operation);
-        lines.add(number);
+        lines.add(line.number());
     }
 
     /** The operations, after the last line. */
     List<Operation> operations() {
-        return settled(operations);
+        return JsonArrays.settled(operations, type);
     }
 
     /** The transactions without an answer that the store aborted. */
@@ -191,7 +208,8 @@ final class JsonHistory {
         if (e instanceof JsonTree.KeyTwiceException) {
             return "one of its fields is there twice; expected each once";
         } else if (e instanceof StreamConstraintsException) {
-            return "this is deeper, or something in it is longer, than an operation can be";
+            return "this has more than " + Limits.DEPTH
+                    + " values within each other, or a number or a text in it is too long";
         }
         return "this is not JSON from here on; expected one operation a line"
                 + (last ? "; was the file cut off?" : "");
@@ -329,7 +347,10 @@ final class JsonHistory {
                         fenced ? line.number("token") : Command.Write.NO_TOKEN);
             }
             case CAS -> Values.swap(key, argument);
-            case ADD -> new Command.Add(key, Values.number(argument), line.answers());
+            case ADD ->
+                type == ObjectType.SET || (type == ObjectType.AUTO && argument instanceof Edn.Str)
+                        ? new Command.Insert(key, value(argument))
+                        : new Command.Add(key, Values.number(argument), line.answers());
             case INCREMENT, DECREMENT -> throw line.wrong("f", "expected add");
             case INSERT -> new Command.Insert(key, value(argument));
             case REMOVE -> new Command.Remove(key, value(argument));
@@ -362,7 +383,7 @@ final class JsonHistory {
             actions.add(new Action(
                     Action.Kind.valueOf(one.string("did").toUpperCase(Locale.ROOT)),
                     one.string("key"),
-                    value(one.required("value"), line),
+                    value(one.required("value"), line, 1),
                     node.has("version") ? one.number("version") : 0,
                     node.has("writer") ? one.string("writer") : ""));
         }
@@ -413,10 +434,21 @@ final class JsonHistory {
         if (command instanceof Command.Acquire && node.canConvertToLong()) {
             return new Value.Grant(node.longValue(), 0);
         }
-        return value(node, line);
+        for (String other : OTHER_WORDS_FOR_VALUE) {
+            if (command.answers() && !line.node().has("value") && line.node().has(other)) {
+                throw line.wrong(other, "this has no 'value'; is '" + other + "' meant to be it?");
+            }
+        }
+        return value(node, line, 1);
     }
 
-    private static Value value(JsonNode node, Line line) throws MalformedException {
+    private static Value value(JsonNode node, Line line, int depth) throws MalformedException {
+        if (depth > Limits.DEPTH) {
+            throw Limits.tooDeep(line.number(), line.column("value"));
+        }
+        if (node.isString() && node.stringValue().length() > Limits.TEXT) {
+            throw Limits.tooLong("text", Limits.TEXT, line.number(), line.column("value"));
+        }
         if (node.isNull() || node.isMissingNode()) {
             return Value.NIL;
         } else if (node.isBoolean()) {
@@ -428,57 +460,11 @@ final class JsonHistory {
         } else if (node.isArray()) {
             List<Value> items = new ArrayList<>();
             for (JsonNode item : node) {
-                items.add(value(item, line));
+                items.add(value(item, line, depth + 1));
             }
             return new Value.Listing(items);
         }
         throw line.wrong(
                 "value", "no value of an object; expected a number, a text, a list or null");
-    }
-
-    /**
-     * Converts arrays into sets, lists or concurrent values of a register, depending on the
-     * operations on the object.
-     */
-    private static List<Operation> settled(List<Operation> operations) {
-        Map<String, Command> shapes = new HashMap<>();
-        for (Operation operation : operations) {
-            Command command = operation.command();
-            if (command instanceof Command.Insert
-                    || command instanceof Command.Remove
-                    || command instanceof Command.Append
-                    || command instanceof Command.Enqueue) {
-                shapes.putIfAbsent(command.key(), command);
-            }
-        }
-        operations.replaceAll(operation -> operation.value() instanceof Value.Listing listing
-                ? with(
-                        operation,
-                        settled(listing, shapes.get(operation.command().key())))
-                : operation);
-        return operations;
-    }
-
-    private static Value settled(Value.Listing listing, @Nullable Command shape) {
-        if (shape instanceof Command.Append || shape instanceof Command.Enqueue) {
-            return listing.values().isEmpty() ? Value.NIL : listing;
-        }
-        boolean set = shape != null || listing.values().size() < 2;
-        return set ? Value.Items.of(listing.values()) : new Value.Siblings(listing.values());
-    }
-
-    private static Operation with(Operation o, Value value) {
-        return new Operation(
-                o.id(),
-                o.client(),
-                o.process(),
-                o.command(),
-                o.invokedNanos(),
-                o.returnedNanos(),
-                o.outcome(),
-                value,
-                o.version(),
-                o.position(),
-                o.servedBy());
     }
 }

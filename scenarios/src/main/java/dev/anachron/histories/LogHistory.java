@@ -28,12 +28,17 @@ final class LogHistory {
             "^.*?\\bjepsen\\.[\\w.$-]+(?:" + SPACE + "+-|:)?" + SPACE + "+(?=-?\\d|:)");
 
     /** {@code 0 :invoke :read}, possibly cut off. */
-    private static final Pattern OPERATION = Pattern.compile("^(-?\\d+|:[\\w-]+)" + SPACE
-            + "+(:[^\\s\\h]*)" + SPACE + "+(:?[^\\s\\h]+)(" + SPACE + ".*)?$");
+    private static final Pattern OPERATION = Pattern.compile(
+            "^(-?\\d+|:[\\w-]+)" + SPACE + "+(:[^\\s\\h]*)" + SPACE + "+(:?[^\\s\\h]+)(" + SPACE
+                    + ".*)?$",
+            Pattern.DOTALL);
 
     private static final Pattern CUT_OFF =
             Pattern.compile("^-?\\d+(" + SPACE + "+:[\\w-]*){0,2}" + SPACE + "*$");
     private static final Pattern COMMENT = Pattern.compile("^" + SPACE + "*(;|#|//|```)");
+
+    /** The number of characters of a line in which the text of a logger is expected. */
+    private static final int LONGEST_LOGGER = 1_000;
 
     private final Characters in;
     private final Findings findings;
@@ -41,6 +46,10 @@ final class LogHistory {
     private final boolean logged;
 
     private boolean any;
+    private final SkippedEvents skipped = new SkippedEvents();
+
+    /** The first line with a map for an event after other text. */
+    private @Nullable MalformedException prefixed;
     /** The text of the logger before an operation, with 0 for every digit. */
     private String before = "";
     /** Whether the last operation had an error, whose text may continue on the next line. */
@@ -64,16 +73,24 @@ final class LogHistory {
 
     /** Whether a line has an operation, with or without the text of a logger. */
     static boolean tells(String line) {
-        Matcher logger = LOGGED.matcher(line);
-        String said = SavedLine.asWritten(logger.find() ? line.substring(logger.end()) : line);
+        Matcher logger = logger(line);
+        String said = SavedLine.asWritten(logger.lookingAt() ? line.substring(logger.end()) : line);
         return OPERATION.matcher(said.stripTrailing()).matches();
+    }
+
+    /** Looks for the text of a logger. A text in quotation marks belongs to a value. */
+    private static Matcher logger(String line) {
+        int end = Math.min(line.length(), LONGEST_LOGGER);
+        int quote = line.indexOf('"');
+        boolean value = quote >= 0 && OPERATION.matcher(line).matches();
+        return LOGGED.matcher(line).region(0, value ? Math.min(quote, end) : end);
     }
 
     void readInto(Events events) throws IOException, MalformedException {
         int first = in.line();
         while (in.peek() != Characters.END && !findings.full() && !events.enough()) {
             int number = in.line();
-            String line = SavedLine.asWritten(in.restOfLine());
+            String line = SavedLine.asWritten(Limits.line(in));
             try {
                 Event event = COMMENT.matcher(line).find() ? null : event(line, number);
                 if (event != null) {
@@ -87,21 +104,33 @@ final class LogHistory {
                 findings.add(e);
             }
         }
-        if (!any) {
+        if (any) {
+            skipped.end(findings);
+        } else if (prefixed != null) {
+            findings.add(prefixed);
+        } else if (skipped.firstLine() > 0) {
+            findings.add(
+                    skipped.firstLine(),
+                    1,
+                    "this line is not an operation as Jepsen prints it; expected for example"
+                            + " INFO jepsen.util - 0 :invoke :read nil, or only 0 :invoke :read nil");
+        } else {
             findings.add(first, 1, "no line of this is an operation; " + Recognition.EXPECTED);
         }
     }
 
     private @Nullable Event event(String line, int number) throws IOException, MalformedException {
-        Matcher logger = LOGGED.matcher(line);
-        boolean found = logger.find();
+        Matcher logger = logger(line);
+        boolean found = logger.lookingAt();
         int start = found ? logger.end() : 0;
         String said = line.substring(start);
         if (OPERATION.matcher(said).matches()) {
             if (found) {
                 before = shape(line.substring(0, start));
             }
-            return found || !logged ? printed(said, number, start + 1) : null;
+            if (found || !logged) {
+                return printed(said, number, start + 1);
+            }
         }
         boolean last = in.peek() == Characters.END;
         if (last
@@ -115,6 +144,10 @@ final class LogHistory {
                     1,
                     "this line is no operation; expected process, :type, :f and value with tabs between"
                             + " them");
+        }
+        skipped.take(said, number);
+        if (!any && prefixed == null) {
+            prefixed = Noise.prefix(line, number);
         }
         return null;
     }

@@ -1,7 +1,9 @@
 package dev.anachron.histories;
 
+import dev.anachron.text.MalformedException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Recognises lines of a log or a terminal in a file, which have no operation. */
 final class Noise {
@@ -29,6 +31,13 @@ final class Noise {
     private static final Pattern EVENT =
             Pattern.compile(BEGINNING + "[^{\"]*?(?=(?:#[\\w.]+)?\\{\\s*[:\"]\\w+\"?[\\s:])");
 
+    /** The prompt of Clojure's REPL before code. */
+    private static final Pattern PROMPT = Pattern.compile("^[\\w.-]+=> +(?=[(\\[{])");
+
+    /** Any text before an event in a map. */
+    private static final Pattern PREFIX = Pattern.compile(
+            "^\\h*+([^{]++)\\{[^{}]*?[:\"]type\"?[\\s:\"]++(?:invoke|ok|fail|info)\\b");
+
     private Noise() {}
 
     /**
@@ -36,12 +45,29 @@ final class Noise {
      * command.
      */
     static boolean is(String line) {
-        return LINE.matcher(line).find() && !OPERATION.matcher(line).find();
+        return LINE.matcher(line).region(0, Math.min(line.length(), ENOUGH)).lookingAt()
+                && !OPERATION.matcher(line).find();
     }
 
     /** The number of characters before the event in a line; 0 if there is no event. */
     static int beforeEvent(String line) {
+        Matcher prompt = PROMPT.matcher(line);
+        if (prompt.lookingAt()) {
+            return prompt.end();
+        }
         Matcher event = EVENT.matcher(line);
         return event.find() ? line.codePointCount(0, event.end()) : 0;
+    }
+
+    /** The problem of a line whose event follows text that is not from a logger; null if it has no such event. */
+    static @Nullable MalformedException prefix(String line, int number) {
+        Matcher prefix = PREFIX.matcher(line).region(0, Math.min(line.length(), ENOUGH));
+        return prefix.lookingAt()
+                ? new MalformedException(
+                        number,
+                        prefix.start(1) + 1,
+                        "'" + prefix.group(1).strip() + "' comes before the event; expected only"
+                                + " the event. Delete such text from each line")
+                : null;
     }
 }

@@ -68,9 +68,9 @@ record OperationPayload(
     /** Reads Elle's {@code [[:append key value]]}. */
     private static OperationPayload ofTransaction(Recorded one, Names names)
             throws MalformedException {
-        List<Edn> asked = micro(one.argument);
+        List<Edn> asked = micro(one.argument, true);
         Edn result = one.outcome == Outcome.OK ? one.result : null;
-        List<Edn> answered = result == null ? null : micro(result);
+        List<Edn> answered = result == null ? null : micro(result, false);
         Function function = Function.of(asked.get(0).name());
         if (function != Function.READ
                 && function != Function.WRITE
@@ -130,12 +130,21 @@ record OperationPayload(
         }
     }
 
-    private static List<Edn> micro(Edn value) throws MalformedException {
+    private static List<Edn> micro(Edn value, boolean asked) throws MalformedException {
         if (value instanceof Edn.Vec all
                 && all.items().size() == 1
                 && all.items().get(0) instanceof Edn.Vec one
                 && one.items().size() == 3) {
             return one.items();
+        }
+        if (asked
+                && value instanceof Edn.Vec all
+                && all.items().size() == 1
+                && all.items().get(0) instanceof Edn.Vec one
+                && one.items().size() == 2
+                && MicroOperations.read(value)) {
+            return List.of(
+                    one.items().get(0), one.items().get(1), new Edn.Nil(one.line(), one.column()));
         }
         throw expected(value, "a transaction of one operation, as [[:r key nil]]");
     }

@@ -34,28 +34,29 @@ final class Pairing implements Events {
     private final Set<Client> seen = new HashSet<>();
 
     private boolean missed;
-    private boolean unbegun;
 
     private final Set<String> namedOnce = new HashSet<>();
     private final Moments moments = new Moments();
     private long lastFaultNanos = Circumstances.UNKNOWN.lastFaultNanos();
     private boolean leaderless;
 
-    Pairing(Findings findings) {
+    private final Times times;
+    private final TimeOrder timeOrder;
+
+    Pairing(@Nullable TimeUnit unit, KnownOrder order, Findings findings) {
+        this.timeOrder = new TimeOrder(order, findings);
+        this.times = new Times(unit, findings);
         this.findings = findings;
     }
 
     /**
      * The operations in the order of their beginnings. Those without an end may have taken effect.
      */
-    List<Recorded> operations() throws MalformedException {
+    List<Recorded> operations() {
+        times.end();
+        timeOrder.end();
         moments.settle(operations);
         return operations;
-    }
-
-    /** Whether the events belong into another order than that of the file, in which some operation ends before it begins. */
-    boolean otherOrder() {
-        return unbegun && moments.otherOrder();
     }
 
     /** The properties of the whole run, as far as the history has them. */
@@ -92,8 +93,9 @@ final class Pairing implements Events {
         String said = ":" + type.name().strip().toLowerCase(Locale.ROOT);
         Client process = processes.client(name, said);
         if (process == null) {
-            if (event.more(":time") instanceof Edn.Num nanos) {
-                lastFaultNanos = Math.max(lastFaultNanos, nanos.number());
+            long nanos = times.nanos(event);
+            if (nanos != Recorded.UNKNOWN) {
+                lastFaultNanos = Math.max(lastFaultNanos, nanos);
             }
             return; // the nemesis, or another process that is not a client
         }
@@ -102,7 +104,9 @@ final class Pairing implements Events {
             missed = true;
             return;
         }
-        int place = moments.take(event);
+        long nanos = times.nanos(event);
+        timeOrder.take(event, nanos);
+        int place = moments.take(event, nanos);
         if (said.equals(":invoke")) {
             invoked(process, event, place);
         } else {
@@ -119,8 +123,9 @@ final class Pairing implements Events {
 
     private void invoked(Client process, Event event, int place) {
         seen.add(process);
-        Function function = function(event);
-        Edn name = event.function();
+        boolean unnamed = event.isUnnamedTransaction();
+        Function function = unnamed ? Function.TRANSACTION : function(event);
+        Edn name = unnamed ? event.place() : event.function();
         if (function == null || name == null) {
             strange.add(process);
             return;
@@ -149,7 +154,6 @@ final class Pairing implements Events {
             return;
         }
         if (operation == null) {
-            unbegun = true;
             findings.add(
                     event.place(),
                     "process " + process.name() + " ends with " + type

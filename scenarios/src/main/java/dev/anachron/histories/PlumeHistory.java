@@ -52,8 +52,9 @@ final class PlumeHistory {
         builder.untimed();
         builder.values().callNothing("0");
         while (in.peek() != Characters.END) {
-            if (in.peek() == '\n') {
-                in.read();
+            skipSpaces();
+            if (in.peek() == Characters.END || "\n#/;`".indexOf(in.peek()) >= 0) {
+                Limits.skipLine(in); // empty, a comment, or a mark around code in Markdown
             } else {
                 operation();
             }
@@ -149,11 +150,19 @@ final class PlumeHistory {
         return one;
     }
 
+    private void skipSpaces() throws IOException, MalformedException {
+        while (in.peek() == '\t' || Character.isSpaceChar(in.peek())) {
+            in.read();
+        }
+    }
+
     private void after(char expected) throws IOException, MalformedException {
+        skipSpaces();
         if (in.peek() != expected) {
             throw new MalformedException(in.line(), in.column(), EXPECTED);
         }
         in.read();
+        skipSpaces();
     }
 
     private long number() throws IOException, MalformedException {
@@ -163,7 +172,7 @@ final class PlumeHistory {
         }
         long number = 0;
         int digits = 0;
-        while (in.peek() >= '0' && in.peek() <= '9') {
+        while (in.peek() >= '0' && in.peek() <= '9' && digits <= DIGITS) {
             number = 10 * number + in.read() - '0';
             digits++;
         }

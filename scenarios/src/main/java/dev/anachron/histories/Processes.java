@@ -37,7 +37,7 @@ final class Processes {
             return client((int) number.number());
         }
         String name = process.name();
-        if (name.matches("\\d{1,9}")) {
+        if (name.matches("0|[1-9]\\d{0,8}")) {
             return client(Integer.parseInt(name));
         }
         if (name.startsWith("nemesis")) {

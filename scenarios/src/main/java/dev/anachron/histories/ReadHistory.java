@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param lines the line of each operation's beginning, by its number in the history; 0 for added
  *     operations
  * @param kept the promise of a store with such objects that only converges; null for none
+ * @param notes sentences about how it was understood
  */
 public record ReadHistory(
         String file,
@@ -26,7 +27,9 @@ public record ReadHistory(
         @Nullable String remark,
         History history,
         List<Integer> lines,
-        @Nullable NothingLost kept) {
+        @Nullable NothingLost kept,
+        KnownOrder order,
+        List<String> notes) {
 
     /** The history without the operations that were added for initial values. */
     public History told() {
@@ -37,6 +40,7 @@ public record ReadHistory(
 
     /** This history, to be judged by the order of its changes, and not only by whether one is lost. */
     ReadHistory inOrder() {
-        return new ReadHistory(file, format, type, versioned, remark, history, lines, null);
+        return new ReadHistory(
+                file, format, type, versioned, remark, history, lines, null, order, notes);
     }
 }

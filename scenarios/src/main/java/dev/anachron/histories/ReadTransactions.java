@@ -2,18 +2,35 @@ package dev.anachron.histories;
 
 import dev.anachron.check.txn.Transactions;
 
+import java.util.List;
+
 /**
  * A history of transactions from a file.
  *
  * @param file the name of the file for messages
  * @param format its format
- * @param backNanos how far the times of its events go back; the order of events counts
+ * @param notes sentences about how it was understood
  */
 public record ReadTransactions(
-        String file, Format format, Workload workload, Transactions transactions, long backNanos) {
-    /** For a history whose times follow the order of its events. */
+        String file,
+        Format format,
+        Workload workload,
+        Transactions transactions,
+        KnownOrder order,
+        List<String> notes) {
+    /** For a history without events, which has processes. */
     public ReadTransactions(
-            String file, Format format, Workload workload, Transactions transactions) {
-        this(file, format, workload, transactions, 0);
+            String file,
+            Format format,
+            Workload workload,
+            Transactions transactions,
+            HistoryFile.As as) {
+        this(
+                file,
+                format,
+                workload,
+                transactions,
+                new KnownOrder(transactions.timed(), true),
+                as.timeUnit() == null ? List.of() : List.of(Times.UNUSED));
     }
 }

@@ -4,6 +4,7 @@ import dev.anachron.text.MalformedException;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -33,15 +34,15 @@ record Recognition(Format format, Layout layout) {
             "expected a history: Jepsen's history.edn, history.txt or jepsen.log, or its events in JSON;"
                     + " Porcupine's key-value text; Plume's text; or Anachron's history.jsonl";
 
-    private static final Pattern PLUME = Pattern.compile("^[rw]\\(\\d");
+    private static final Pattern PLUME = Pattern.compile("^[rw][ \\t]*\\([ \\t]*-?\\d");
 
     private static final Pattern JSON = Pattern.compile("^(\\[\\s*)?\\{\\s*\"[^\"]*\"\\s*:");
     /** An event of Jepsen, or a line of a log that may have one. */
     private static final Pattern EVENT =
             Pattern.compile("(?i)\":?(type|process)\"\\s*:|\"logger(_name)?\"\\s*:");
 
-    private static final Pattern OPERATION =
-            Pattern.compile("\"(outcome|client|invokedNanos|returnedNanos)\"\\s*:");
+    private static final Pattern OPERATION = Pattern.compile(
+            "\"(outcome|client|invokedNanos|returnedNanos)\"\\s*:", Pattern.CASE_INSENSITIVE);
     /** An operation of Porcupine, whose input and output depend on its model. */
     private static final Pattern PORCUPINE =
             Pattern.compile("\"ClientId\"\\s*:.*\"(Input|Kind)\"\\s*:", Pattern.DOTALL);
@@ -52,15 +53,27 @@ record Recognition(Format format, Layout layout) {
                     + "(?::type\\s+:(?:invoke|ok|fail|info)\\b|\"(?:type|process|outcome)\"\\s*:)",
             Pattern.CASE_INSENSITIVE);
 
+    /** A map that is no event: after Jepsen's announcement of a test, or at the beginning and before a line of a log. */
+    private static final Pattern TEST = Pattern.compile(
+            "(?:\\b(?:Running test|Test options):\\s*(?=\\{)|^(?=\\{(?s:.*)\\bjepsen\\.(?:util|print)\\b))"
+                    + "\\{\\s*:(?!(?:process|type|f|value|index|time|history)\\s)"
+                    + "(?![^{}]*:type\\s+:(?:invoke|ok|fail|info)\\b)");
+
+    private static final Pattern OF_PROCESS = Pattern.compile("[:\"]process\\b");
+
+    /** The type of an event, which an operation of Anachron does not have. */
+    private static final Pattern TYPE =
+            Pattern.compile("(?i)\"type\"\\s*:\\s*\":?(?:invoke|ok|fail|info)\"");
+
     private static final String FOR_EXAMPLE =
             " expected one event a line, for example {\"process\": 0, \"type\": \"invoke\", \"f\":"
                     + " \"write\", \"value\": 1}";
     /** Lines before the history: comments, and the mark before code in Markdown. */
-    private static final Pattern NOTES = Pattern.compile("^(?:\\s*(?:```|//|;|# )[^\\n]*\\n)+");
+    private static final Pattern NOTES = Pattern.compile("^(?:\\s*(?:```|//|;|# )[^\\n]*\\n)++");
     /** The heading of a table with events or operations, with any separator. */
     private static final Pattern TABLE = Pattern.compile(
             "(?i)^(?=.*(process|client|operation|value))[\"']?[\\w .()-]+[\"']?([,;\\t]"
-                    + "[\"']?[\\w .()-]+[\"']?){2,}\\R");
+                    + "[\"']?[\\w .()-]+[\"']?){2,}+\\R");
     /**
      * Other files with a similar beginning: those of Anachron, and those that Jepsen writes beside
      * a history.
@@ -83,6 +96,9 @@ record Recognition(Format format, Layout layout) {
             if (other.getKey().matcher(all).find()) {
                 throw new MalformedException(1, 1, other.getValue());
             }
+        }
+        if (isLogOfTest(all) && asked != Format.ANACHRON && asked != Format.PLUME) {
+            return new Recognition(asked == Format.AUTO ? Format.JEPSEN : asked, Layout.LOG);
         }
         String text = withoutNoise(all);
         if (asked == Format.ANACHRON) {
@@ -120,12 +136,19 @@ record Recognition(Format format, Layout layout) {
                 return at > 0 && LogHistory.begins(line) ? text.substring(at) : text;
             }
             int event = line.length() - line.stripLeading().length() + Noise.beforeEvent(line);
-            if (MAP.matcher(text).region(at + event, text.length()).lookingAt()) {
+            if (MAP.matcher(text).region(at + event, text.length()).lookingAt()
+                    || text.startsWith("(def ", at + event)) {
                 return text.substring(at + event);
             }
             at += line.length();
         }
         return text;
+    }
+
+    /** Whether it is a log that begins with its test, whose generator may have maps that look like events. */
+    private static boolean isLogOfTest(String text) {
+        Matcher test = TEST.matcher(text);
+        return test.find() && !OF_PROCESS.matcher(text).region(0, test.start()).find();
     }
 
     private static boolean isValue(String line) {
@@ -135,7 +158,8 @@ record Recognition(Format format, Layout layout) {
     }
 
     private static Recognition ofJson(String text, Format asked) throws MalformedException {
-        if (OPERATION.matcher(text).find() && asked == Format.AUTO) {
+        boolean events = TYPE.matcher(text).find() && !text.contains("\"invokedNanos\"");
+        if (OPERATION.matcher(text).find() && !events && asked == Format.AUTO) {
             if (text.startsWith("[")) {
                 throw new MalformedException(
                         1,

@@ -19,8 +19,16 @@ final class SavedLine {
 
     /** The line as Jepsen wrote it. */
     static String asWritten(String line) {
-        String plain = line.indexOf('\u001b') < 0 ? line : COLOUR.matcher(line).replaceAll("");
+        String plain = line.indexOf('\u001b') < 0 ? line : withoutColours(line);
         return ROW.matcher(plain).matches() ? String.join("\t", cells(plain)) : plain;
+    }
+
+    /** A sequence within quotation marks is a part of a text. */
+    private static String withoutColours(String line) {
+        int from = line.indexOf('"');
+        int to = line.lastIndexOf('"');
+        return COLOUR.matcher(line)
+                .replaceAll(colour -> from < colour.start() && colour.start() < to ? "$0" : "");
     }
 
     private static List<String> cells(String row) {

@@ -52,7 +52,7 @@ public final class StoredTransactions {
         try (BufferedReader in = new BufferedReader(
                 new InputStreamReader(Unpacked.of(new Rereadable(file)), StandardCharsets.UTF_8))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
-                history.take(line, number, false);
+                history.take(line, number);
                 number++;
             }
         } catch (IOException | MalformedException | IllegalArgumentException e) {

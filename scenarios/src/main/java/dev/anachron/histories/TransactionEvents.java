@@ -35,10 +35,15 @@ final class TransactionEvents implements Events {
     private boolean others;
     /** Whether an event could not be read. It may be the one that another event lacks. */
     private boolean missed;
-    /** The latest time of an event, and the greatest step back from it. */
-    private long latestNanos;
 
-    private long backNanos;
+    private final TimeOrder timeOrder;
+
+    private final Times times;
+    private final boolean timed;
+    private boolean named;
+
+    /** Without an order of real time, all transactions return after the last call. */
+    private final List<Runnable> returns = new ArrayList<>();
 
     private record Open(int transaction, Event began) {}
 
@@ -47,7 +52,15 @@ final class TransactionEvents implements Events {
      *
      * @param asked the workload that the user named; null to recognise it
      */
-    TransactionEvents(@Nullable Workload asked, @Nullable Edn initial, Findings findings) {
+    TransactionEvents(
+            @Nullable Workload asked,
+            @Nullable Edn initial,
+            @Nullable TimeUnit unit,
+            KnownOrder order,
+            Findings findings) {
+        this.times = new Times(unit, findings);
+        this.timeOrder = new TimeOrder(order, findings);
+        this.timed = order.realTime();
         this.asked = asked;
         // single operations on lists have the same name, so the events decide
         this.workload = asked == Workload.LIST_APPEND ? null : asked;
@@ -69,6 +82,11 @@ final class TransactionEvents implements Events {
         return workload == null || others ? null : actions.named(workload);
     }
 
+    /** Whether no event has {@code :f}. */
+    boolean unnamed() {
+        return !named;
+    }
+
     /** Whether a transaction has several operations. */
     boolean several() {
         return actions.several();
@@ -81,6 +99,12 @@ final class TransactionEvents implements Events {
             actions.increments(doubtful);
         }
         acceptAll();
+        times.end();
+        timeOrder.end();
+        if (!timed) {
+            builder.untimed();
+            returns.forEach(Runnable::run);
+        }
         List<Open> left = new ArrayList<>(open.values());
         left.sort((one, other) -> Integer.compare(one.transaction, other.transaction));
         for (Open one : left) {
@@ -95,7 +119,8 @@ final class TransactionEvents implements Events {
         if (!concerns(event)) {
             return; // the nemesis
         }
-        follow(event.number(":time"));
+        timeOrder.take(event, times.nanos(event));
+        named |= event.function() != null;
         if (!waiting()) {
             accept(event);
             return;
@@ -113,18 +138,6 @@ final class TransactionEvents implements Events {
         }
     }
 
-    private void follow(long nanos) {
-        if (nanos != Recorded.UNKNOWN) {
-            backNanos = Math.max(backNanos, latestNanos - nanos);
-            latestNanos = Math.max(latestNanos, nanos);
-        }
-    }
-
-    /** How far the times of events go back; 0 if it is no more than clocks may differ. */
-    long backNanos() {
-        return backNanos > Moments.TOLERATED_NANOS ? backNanos : 0;
-    }
-
     /** Whether later events decide what the first ones mean. */
     private boolean waiting() {
         return workload == null
@@ -133,7 +146,7 @@ final class TransactionEvents implements Events {
     }
 
     /** Whether an event belongs to a client. */
-    boolean concerns(Event event) {
+    private boolean concerns(Event event) {
         Edn process = event.process();
         return process == null || processes.client(process, Workloads.type(event)) != null;
     }
@@ -220,6 +233,14 @@ final class TransactionEvents implements Events {
                             + ", but began a :" + begun + " in line "
                             + one.began.place().line());
         }
+        if (timed) {
+            returned(one, outcome, event);
+        } else {
+            returns.add(() -> returned(one, outcome, event));
+        }
+    }
+
+    private void returned(Open one, Outcome outcome, Event event) {
         builder.returned(one.transaction, outcome);
         add(one.began, outcome == Outcome.OK ? event : null);
     }

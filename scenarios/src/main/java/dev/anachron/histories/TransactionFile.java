@@ -13,6 +13,18 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionFile {
     private TransactionFile() {}
 
+    /** Which histories are read as transactions although each of these has a single operation. */
+    public enum Single {
+        NONE,
+        /** Those without {@code :f}, which only Elle reads. */
+        UNNAMED,
+        ALL;
+
+        boolean includes(boolean unnamed) {
+            return this == ALL || (this == UNNAMED && unnamed);
+        }
+    }
+
     /**
      * Reads a history of transactions; null if the file has none or cannot be read. In this case
      * {@link HistoryFile} finds the reason.
@@ -23,16 +35,17 @@ public final class TransactionFile {
     public static @Nullable ReadTransactions read(
             Path path, HistoryFile.As as, @Nullable Workload asked, boolean single)
             throws IllFormedHistoryException {
-        return read(new Rereadable(path), as, asked, single);
+        return read(new Rereadable(path), as, asked, single ? Single.ALL : Single.NONE);
     }
 
     /** Reads transactions from a file or pipe that can be read again afterwards. */
     public static @Nullable ReadTransactions read(
-            Rereadable file, HistoryFile.As as, @Nullable Workload asked, boolean single)
+            Rereadable file, HistoryFile.As as, @Nullable Workload asked, Single single)
             throws IllFormedHistoryException {
         Findings findings = new Findings(file.name());
-        TransactionEvents events = new TransactionEvents(asked, HistoryFile.initial(as), findings);
-        ByIndex inFile = new ByIndex(events);
+        Edn initial = HistoryFile.initial(as);
+        TransactionEvents events;
+        KnownOrder order;
         Recognition recognised;
         try (InputStream in = Unpacked.of(file)) {
             recognised = Recognition.of(Unpacked.beginning(in), as.format());
@@ -42,15 +55,18 @@ public final class TransactionFile {
             if (recognised.layout() == Recognition.Layout.PLUME) {
                 return ofPlume(file, as, new Characters(in), findings);
             }
-            HistoryFile.readInto(inFile, recognised.layout(), new Characters(in), findings);
+            EventFile source = new EventFile(file, recognised.layout());
+            order = source.order();
+            events = new TransactionEvents(asked, initial, as.timeUnit(), order, findings);
+            source.readInto(events, findings);
+            if (events.workload() != null && source.otherOrder()) {
+                findings = new Findings(file.name());
+                events = new TransactionEvents(asked, initial, as.timeUnit(), order, findings);
+                source.sortInto(events, findings);
+                findings.throwIfAny();
+            }
         } catch (IOException | MalformedException e) {
             return null;
-        }
-        if (events.workload() != null && inFile.otherOrder()) {
-            findings = new Findings(file.name());
-            events = new TransactionEvents(asked, HistoryFile.initial(as), findings);
-            ByIndex.readInto(events, file, recognised.layout(), findings);
-            findings.throwIfAny();
         }
         if (events.workload() == null) {
             return null;
@@ -58,7 +74,7 @@ public final class TransactionFile {
         Transactions transactions = events.transactions();
         Workload workload = Objects.requireNonNull(events.workload());
         boolean operations = workload == Workload.LIST_APPEND || workload == Workload.REGISTERS;
-        if (operations && !events.several() && !single) {
+        if (operations && !events.several() && !single.includes(events.unnamed())) {
             return null;
         }
         if (workload == Workload.LIST_APPEND && as.initial() != null) {
@@ -68,13 +84,12 @@ public final class TransactionFile {
                     "these transactions append to lists, which are empty at first; expected no"
                             + " --initial");
         }
-        Edn initial = HistoryFile.initial(as);
         if (workload == Workload.BANK && initial != null) {
             HistoryFile.numbers(as, initial);
         }
         findings.throwIfAny();
         return new ReadTransactions(
-                file.name(), recognised.format(), workload, transactions, events.backNanos());
+                file.name(), recognised.format(), workload, transactions, order, findings.notes());
     }
 
     private static ReadTransactions ofPlume(
@@ -94,6 +109,7 @@ public final class TransactionFile {
                 file.name(),
                 Format.PLUME,
                 Workload.REGISTERS,
-                Objects.requireNonNull(transactions));
+                Objects.requireNonNull(transactions),
+                as);
     }
 }

@@ -1,11 +1,13 @@
 package dev.anachron.lab;
 
+import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.Problem;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.section.Catalogues;
 import dev.anachron.spi.Protocol;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,6 +101,20 @@ public final class Trial {
         }
         throw new AssertionError(
                 promise + " is not broken from any seed between " + firstSeed + " and " + lastSeed);
+    }
+
+    /**
+     * Hunts for faults under which the cluster breaks a promise, stalls or throws an exception. It fails with the smallest such
+     * scenario, its story and its page. The hunt has the first of the seeds, and leaves out the faults of this trial.
+     *
+     * @param promises the only ones to judge; without any, those of the protocol, {@code liveness} and {@code no-exceptions}
+     */
+    public void assertSurvivesHunt(long runs, String... promises) {
+        Loaded loaded = load(firstSeed);
+        Draft draft = Draft.of(
+                loaded.variantYaml(loaded.scenario().variants().get(0).name()),
+                own == null ? Catalogues.standard() : Catalogues.with(own));
+        new TrialHunt(draft, List.of(promises)).assertNoFinding(firstSeed, runs);
     }
 
     private Loaded load(long seed) {

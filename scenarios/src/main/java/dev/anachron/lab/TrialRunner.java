@@ -133,7 +133,7 @@ final class TrialRunner {
     }
 
     /** The build folder of Maven or Gradle, if there is one, since these tools clean it up. */
-    private static Path folder() {
+    static Path folder() {
         for (String built : List.of("target", "build")) {
             if (Files.isDirectory(Path.of(built))) {
                 return Path.of(built, "anachron").toAbsolutePath();

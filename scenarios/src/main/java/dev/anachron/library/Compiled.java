@@ -1,14 +1,17 @@
 package dev.anachron.library;
 
+import dev.anachron.spi.Protocol;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -75,13 +78,7 @@ final class Compiled implements AutoCloseable {
             throws IOException, UnusableProtocolException {
         DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
         List<String> options = List.of(
-                "-proc:none",
-                "-parameters",
-                "-g",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "-d",
-                classes.toString());
+                "-proc:none", "-parameters", "-g", "-cp", classPath(), "-d", classes.toString());
         boolean good;
         JavaFileObject text = new SourceText(source);
         try (StandardJavaFileManager files =
@@ -99,6 +96,20 @@ final class Compiled implements AutoCloseable {
                                             + one.getColumnNumber() + ": "
                                             + one.getMessage(Locale.ROOT))
                                     .collect(Collectors.joining()));
+        }
+    }
+
+    /** A host such as Spark loads our jar by itself, so Java's class path may lack it. */
+    private static String classPath() throws IOException {
+        String path = System.getProperty("java.class.path");
+        CodeSource code = Protocol.class.getProtectionDomain().getCodeSource();
+        if (code == null || !code.getLocation().getProtocol().equals("file")) {
+            return path;
+        }
+        try {
+            return path + File.pathSeparator + Path.of(code.getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 

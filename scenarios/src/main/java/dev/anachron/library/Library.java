@@ -89,8 +89,7 @@ public final class Library {
                 || nameOrPath.toLowerCase(Locale.ROOT).endsWith(".yml");
         if (path) {
             try {
-                Source source = new Source(
-                        nameOrPath, SavedText.read(nameOrPath, expected(nameOrPath)), true);
+                Source source = SavedText.source(nameOrPath, expected(nameOrPath));
                 return StoredFolders.haveScenario(Path.of(nameOrPath))
                         ? StoredScenario.of(source)
                         : source;

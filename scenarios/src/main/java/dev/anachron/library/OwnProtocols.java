@@ -4,6 +4,7 @@ import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.program.Program;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.protocol.Protocols;
+import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
 import java.io.File;
 import java.io.IOException;
@@ -17,11 +18,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,6 +45,15 @@ public final class OwnProtocols implements AutoCloseable {
      */
     private static volatile List<Path> inUse = List.of();
 
+    private static volatile List<String> namesInUse = List.of();
+
+    private static volatile @Nullable OwnProtocols open;
+
+    /** By each place that has Java's classes, their jar or folder. */
+    private final Map<Path, Path> found = new LinkedHashMap<>();
+
+    private boolean asserts;
+
     private final List<Protocol> added = new ArrayList<>();
     /**
      * Null without source files, since a Java installation without a compiler lacks the classes
@@ -59,6 +68,11 @@ public final class OwnProtocols implements AutoCloseable {
     /** The jars and folders whose protocols scenarios can name now. */
     public static List<Path> inUse() {
         return inUse;
+    }
+
+    /** The names of these protocols. */
+    public static List<String> namesInUse() {
+        return namesInUse;
     }
 
     /** The last line of a user's protocol in a stack trace; null if there is none. */
@@ -83,28 +97,63 @@ public final class OwnProtocols implements AutoCloseable {
             own.close();
             throw e;
         }
+        open = own;
         inUse = List.copyOf(places);
+        namesInUse = own.added.stream().map(Protocol::name).toList();
         return own;
     }
 
+    /**
+     * Loads the user's classes again, now with their {@code assert} statements checked. Only runs in which a failed one crashes
+     * its node need that; others go on ignoring them, as Java does.
+     *
+     * @return whether there are new classes, for which scenarios must be loaded again
+     */
+    public static boolean checkAssertions() {
+        OwnProtocols own = open;
+        if (own == null || own.asserts || own.found.isEmpty()) {
+            return false;
+        }
+        own.asserts = true;
+        List<Protocol> ofJava = own.added.stream()
+                .filter(one -> !(one instanceof ProgramProtocol))
+                .toList();
+        ofJava.forEach(Protocols::remove);
+        own.added.removeAll(ofJava);
+        try {
+            Objects.requireNonNull(own.classes).close();
+            own.loadClasses();
+        } catch (IOException | UnusableProtocolException e) {
+            throw new IllegalStateException("what was loaded cannot be loaded again", e);
+        }
+        return true;
+    }
+
     private void load(List<Path> places) throws UnusableProtocolException {
-        SortedMap<Integer, Path> found = new TreeMap<>();
-        List<URL> urls = new ArrayList<>();
-        for (int i = 0; i < places.size(); i++) {
-            Path place = places.get(i);
+        for (Path place : places) {
             Program program = Program.in(place);
-            if (program == null) {
-                Path folderOrJar = classesOf(place);
-                found.put(i, folderOrJar);
-                urls.add(url(folderOrJar));
-            } else {
+            if (program != null) {
                 add(place, protocolOf(place, program));
+            } else if (found.put(place, classesOf(place)) != null) {
+                throw new UnusableProtocolException(place, "it is given twice");
             }
         }
-        classes = new URLClassLoader(
+        loadClasses();
+    }
+
+    private void loadClasses() throws UnusableProtocolException {
+        List<URL> urls = new ArrayList<>();
+        for (Path folderOrJar : found.values()) {
+            urls.add(url(folderOrJar));
+        }
+        URLClassLoader loader = new URLClassLoader(
                 LOADER, urls.toArray(URL[]::new), OwnProtocols.class.getClassLoader());
-        for (Map.Entry<Integer, Path> one : found.entrySet()) {
-            add(places.get(one.getKey()), one.getValue());
+        if (asserts) {
+            loader.setDefaultAssertionStatus(true);
+        }
+        classes = loader;
+        for (Map.Entry<Path, Path> one : found.entrySet()) {
+            add(one.getKey(), one.getValue());
         }
     }
 
@@ -302,7 +351,9 @@ public final class OwnProtocols implements AutoCloseable {
     @Override
     public void close() {
         added.forEach(Protocols::remove);
+        open = null;
         inUse = List.of();
+        namesInUse = List.of();
         try {
             if (classes != null) {
                 classes.close();
@@ -313,5 +364,12 @@ public final class OwnProtocols implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Whether a scenario must be loaded again, since the classes that it needs have changed; see {@link #checkAssertions}. */
+    public static boolean changeFor(Scenario scenario) {
+        return scenario.variants().stream()
+                        .anyMatch(variant -> variant.setup().cluster().work().exceptionsCrash())
+                && checkAssertions();
     }
 }

@@ -1,7 +1,10 @@
 package dev.anachron.load;
 
+import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.FaultsReader;
+import dev.anachron.load.section.ScenarioReader;
 import dev.anachron.load.variant.ResolvedYaml;
+import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Place;
@@ -14,15 +17,17 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.scenario.Setup;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable scenario that a search can change by paths. Each change returns another draft. Only
- * the {@link ScenarioLoader} checks whether the result is a valid scenario.
+ * An immutable scenario that a search can change by paths. Each change returns another draft. Whether
+ * the result is a valid scenario is checked only when it is read.
  */
 public final class Draft {
     private static final int WIDTH = 96;
@@ -32,13 +37,61 @@ public final class Draft {
 
     private final Mapping tree;
 
-    private Draft(Mapping tree) {
+    private final Catalogues catalogues;
+
+    private Draft(Mapping tree, Catalogues catalogues) {
         this.tree = tree;
+        this.catalogues = catalogues;
     }
 
     /** A draft of a scenario that was loaded before. */
     public static Draft of(String yaml) {
-        return new Draft((Mapping) parsed(yaml));
+        return of(yaml, Catalogues.standard());
+    }
+
+    /** A draft of a scenario that may name the entries of these catalogues. */
+    public static Draft of(String yaml, Catalogues catalogues) {
+        return new Draft((Mapping) parsed("", yaml), catalogues);
+    }
+
+    /** A draft of another text, with the same catalogues. */
+    public Draft rewritten(String yaml) {
+        return of(yaml, catalogues);
+    }
+
+    /**
+     * Reads a draft without variants, much faster than the loader reads its YAML.
+     *
+     * @param seed for its nemesis
+     * @throws InvalidScenarioException with all problems
+     */
+    public VariantContent content(long seed) throws InvalidScenarioException {
+        Problems problems = new Problems();
+        VariantContent content = VariantContent.withoutNotices(tree, seed, catalogues, problems);
+        if (text(ScenarioReader.LENIENT).equals("true")) {
+            problems.tolerate();
+        }
+        problems.throwIfAny();
+        return content;
+    }
+
+    /** The set-up of a draft without variants and without a nemesis; empty if it is invalid. */
+    public Optional<Setup> setup() {
+        try {
+            return Optional.ofNullable(content(ScenarioReader.SEED).setup());
+        } catch (InvalidScenarioException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The draft as the loader reads its YAML.
+     *
+     * @throws InvalidScenarioException with all problems
+     */
+    public Loaded load() throws InvalidScenarioException {
+        return ScenarioLoader.load(
+                new Source("what was found", yaml()), Overrides.NONE, catalogues);
     }
 
     /** A duration without rounding. */
@@ -63,9 +116,9 @@ public final class Draft {
         }
     }
 
-    private static Tree parsed(String yaml) {
+    private static Tree parsed(String path, String yaml) {
         Problems problems = new Problems();
-        Tree tree = TreeParser.parseOption(yaml, HERE, problems);
+        Tree tree = TreeParser.parseTyped(path, yaml, HERE, problems);
         if (tree == null) {
             throw new IllegalArgumentException(problems.all().toString());
         }
@@ -78,7 +131,7 @@ public final class Draft {
 
     /** The draft with this value, in YAML, at the path. */
     public Draft with(String path, String value) {
-        return with(path, parsed(value));
+        return with(path, parsed(path, value));
     }
 
     /** The draft with this text, which is not interpreted as YAML. */
@@ -102,8 +155,10 @@ public final class Draft {
         return lines.append('\n').toString();
     }
 
-    private Draft with(String path, Tree value) {
-        return new Draft(Changes.apply(tree, new Entry(HERE, path, value), new Problems()));
+    /** The draft with this value at the path. */
+    public Draft with(String path, Tree value) {
+        return new Draft(
+                Changes.apply(tree, new Entry(HERE, path, value), new Problems()), catalogues);
     }
 
     /**
@@ -111,7 +166,7 @@ public final class Draft {
      * there is no such value, the draft is unchanged.
      */
     public Draft without(String path) {
-        return new Draft((Mapping) without(tree, List.of(path.split("\\.")), 0));
+        return new Draft((Mapping) without(tree, List.of(path.split("\\.")), 0), catalogues);
     }
 
     private static Tree without(Tree tree, List<String> path, int index) {
@@ -156,7 +211,8 @@ public final class Draft {
         return found == null ? "" : TreeWriter.flow(found);
     }
 
-    private @Nullable Tree at(String path) {
+    /** The value at the path; null if there is none. */
+    public @Nullable Tree at(String path) {
         Tree found = tree;
         for (String key : path.split("\\.")) {
             if (found instanceof Mapping mapping) {
@@ -175,7 +231,7 @@ public final class Draft {
      */
     public Draft withoutParty(String name) {
         Tree without = without(tree, name);
-        return without instanceof Mapping mapping ? new Draft(mapping) : this;
+        return without instanceof Mapping mapping ? new Draft(mapping, catalogues) : this;
     }
 
     /** The tree without a name; null if nothing remains. */
@@ -211,7 +267,7 @@ public final class Draft {
                 left.add(new Entry(entry.place(), entry.key(), rest));
             }
         }
-        boolean struckNobody = mapping.find("at") != null
+        boolean struckNobody = (mapping.find("at") != null || mapping.find("when") != null)
                 && left.stream().allMatch(e -> FaultsReader.TIMES.contains(e.key()));
         return struckNobody ? null : new Mapping(mapping.place(), left);
     }

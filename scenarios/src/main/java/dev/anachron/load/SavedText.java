@@ -1,5 +1,6 @@
 package dev.anachron.load;
 
+import dev.anachron.load.yaml.Text;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads a text file that a user named, and explains errors in plain words. */
@@ -36,13 +38,45 @@ public final class SavedText {
             }
         } catch (InvalidPathException e) {
             throw new UnreadableFileException("'" + path + "' is not a path");
-        } catch (NoSuchFileException e) {
-            throw new UnreadableFileException("there is no file " + path + hint(Path.of(path)));
-        } catch (AccessDeniedException e) {
-            throw new UnreadableFileException(path + " may not be read by you");
         } catch (IOException e) {
-            throw new UnreadableFileException(path + " cannot be read: " + e.getMessage());
+            throw new UnreadableFileException(path + ": " + reason(path, e));
         }
+    }
+
+    /** As {@link #read(String, String)}, as a source that may name files beside it. */
+    public static Source source(String path, String expected) throws UnreadableFileException {
+        return new Source(path, read(path, expected), true);
+    }
+
+    /**
+     * Reads a file that another one names. It must be in the same folder or below, so that a file
+     * from others cannot show what else is on this machine.
+     */
+    public static Source beside(Source from, String name, String expected)
+            throws UnreadableFileException {
+        if (!from.file()) {
+            throw new UnreadableFileException("this text does not come from a file, so "
+                    + Text.quoted(name) + " is not beside it");
+        }
+        int end = Math.max(from.name().lastIndexOf('/'), from.name().lastIndexOf('\\')) + 1;
+        String down = name.replace('\\', '/');
+        if (down.startsWith("/")
+                || down.contains(":")
+                || List.of(down.split("/", -1)).contains("..")) {
+            throw new UnreadableFileException(Text.quoted(name) + " is elsewhere; expected "
+                    + expected + " in the folder of this file, or in a folder below");
+        }
+        return source(from.name().substring(0, end) + down, expected);
+    }
+
+    /** Why a file cannot be opened or read, for a message that begins with its path. */
+    public static String reason(String path, IOException failure) {
+        if (failure instanceof NoSuchFileException) {
+            return "there is no such file" + hint(Path.of(path));
+        }
+        return failure instanceof AccessDeniedException
+                ? "may not be read by you"
+                : "cannot be read; expected a file";
     }
 
     /**

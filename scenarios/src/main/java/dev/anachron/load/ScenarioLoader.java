@@ -218,7 +218,15 @@ public final class ScenarioLoader {
         WrittenFor.check(top);
         WrittenFor known = writtenFor(top);
 
-        Variants variants = variants(root, selected, head, known, problems);
+        Variants variants = variants(root, selected, head, told, known, problems);
+        // A key may be meant for a variant that does not run this time.
+        for (Plan plan : plans) {
+            if (problems.hasUnusedKeys() && !selected.contains(plan)) {
+                Problems other = new Problems();
+                VariantContent.of(ResolvedYaml.variant(root, plan, other), seed, catalogues, other);
+                problems.addUsedKeysOf(other);
+            }
+        }
         if (overrides.sets().isEmpty()) {
             knobs(root, problems);
             problems.throwIfAny();
@@ -299,6 +307,7 @@ public final class ScenarioLoader {
             Mapping root,
             List<Plan> selected,
             ScenarioReader head,
+            ToldReader told,
             @Nullable WrittenFor known,
             Problems problems)
             throws InvalidScenarioException {
@@ -311,17 +320,19 @@ public final class ScenarioLoader {
             Problems own = new Problems();
             Mapping tree = ResolvedYaml.variant(root, plan, own);
             VariantContent content = VariantContent.of(tree, seed, catalogues, own);
+            Setup setup = content.setup();
+            boolean changed = setup != null && known != null && !known.fits(tree);
+            if (setup != null && !changed) {
+                told.checkMoments(plan.name(), setup.durationNanos(), own);
+            }
             if (lenient) {
                 own.tolerate();
             }
             found.add(plan, own);
             problems.addNoticesOf(own);
             ResolvedNemesis resolved = content.resolved();
-            Setup setup = content.setup();
             if (setup != null) {
-                boolean changed = false;
-                if (known != null && !known.fits(tree)) {
-                    changed = true;
+                if (known != null && changed) {
                     String name = plan.isBase() ? "" : plan.name();
                     variants.changed.add(name);
                     if (!known.fitsAnswer(root, tree)) {
@@ -355,16 +366,7 @@ public final class ScenarioLoader {
     }
 
     private Mapping parsed(Problems problems) throws InvalidScenarioException {
-        Tree tree = TreeParser.parse(source, problems);
-        problems.throwIfAny();
-        if (tree instanceof Mapping mapping) {
-            return mapping;
-        }
-        String kind = tree == null || tree.isNothing() ? "empty" : tree.kind();
-        Place start = tree == null ? new Place(source.name(), 1, 1) : tree.place();
-        problems.add(
-                start, "the file is " + kind + "; expected a scenario, which starts with name:");
-        throw new InvalidScenarioException(new ArrayList<>(problems.all()));
+        return TreeParser.parseFile(source, "a scenario, which starts with name:", problems);
     }
 
     /** The tree with only these changes; null if they need others. */

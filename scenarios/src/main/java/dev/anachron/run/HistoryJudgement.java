@@ -9,10 +9,12 @@ import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.register.ReadsOfRegisters;
+import dev.anachron.histories.KnownOrder;
 import dev.anachron.histories.ReadHistory;
 import dev.anachron.history.History;
 import dev.anachron.report.Judged.Finding;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryJudgement {
     /** The model that decides the exit code by default. */
     public static final String USUAL = "linearizable";
+
+    private static final String SEQUENTIAL = "sequential";
+
+    /** With a process for each operation, the work for the models about processes grows with the cube of their number. */
+    private static final int MOST_WITHOUT_PROCESSES = 200;
 
     private static final Verdict NO_COLLECTIONS = Verdict.unknown(
             "This is a promise about sets that only grow, queues that were emptied in the end, and"
@@ -51,10 +58,19 @@ public final class HistoryJudgement {
                 levels.stream().filter(level -> !level.equals(NothingLost.NAME)).toList();
         List<Finding> findings = new ArrayList<>();
         if (levels.isEmpty() ? read.kept() != null : levels.size() > models.size()) {
-            findings.add(kept(read.history(), read.kept()));
+            findings.add(
+                    read.order().realTime()
+                            ? kept(read.history(), read.kept())
+                            : new Finding(
+                                    NothingLost.NAME,
+                                    NothingLost.PROMISE,
+                                    Verdict.unknown(KnownOrder.NO_REAL_TIME)));
         }
         if (levels.isEmpty() || !models.isEmpty()) {
-            findings.addAll(of(read.history(), models, budget));
+            findings.addAll(
+                    read.order().equals(KnownOrder.ALL)
+                            ? of(read.history(), models, budget)
+                            : withoutOrder(read, models, budget));
         }
         return findings;
     }
@@ -80,6 +96,59 @@ public final class HistoryJudgement {
                         checker.promise(),
                         Objects.requireNonNull(verdicts.get(checker.name()))))
                 .toList();
+    }
+
+    /** Judges a history that lacks real time or processes. A model that needs them can only be violated. */
+    private static List<Finding> withoutOrder(
+            ReadHistory read, List<String> levels, @Nullable Long budget) {
+        KnownOrder order = read.order();
+        List<Checker> possible = checkers().stream()
+                .filter(checker -> order.realTime() || ofProcesses(checker.name()))
+                .map(checker -> budget == null ? checker : checker.within(budget))
+                .toList();
+        boolean tooMany =
+                !order.processes() && read.history().operations().size() > MOST_WITHOUT_PROCESSES;
+        Map<String, Verdict> judged = new LinkedHashMap<>(CheckerRunner.judge(
+                possible.stream()
+                        .filter(checker -> !tooMany || !ofProcesses(checker.name()))
+                        .toList(),
+                Dossier.of(read.history())));
+        possible.forEach(checker ->
+                judged.putIfAbsent(checker.name(), Verdict.unknown(KnownOrder.NO_PROCESSES)));
+        Map<String, Verdict> verdicts = CheckerRunner.closed(judged);
+        return checkers().stream()
+                .filter(checker -> levels.isEmpty() || levels.contains(checker.name()))
+                .map(checker -> new Finding(
+                        checker.name(),
+                        checker.promise(),
+                        certain(checker.name(), verdicts, order)))
+                .toList();
+    }
+
+    /** Whether a model is about the order of each process, and not about real time. */
+    private static boolean ofProcesses(String model) {
+        return model.equals(SEQUENTIAL) || Lattice.implied(SEQUENTIAL).contains(model);
+    }
+
+    private static Verdict certain(String model, Map<String, Verdict> verdicts, KnownOrder order) {
+        Verdict verdict = verdicts.get(model);
+        if (verdict == null) {
+            Verdict weaker = Objects.requireNonNull(verdicts.get(SEQUENTIAL));
+            return model.equals(USUAL) && weaker.status() == Status.INVALID
+                    ? Verdict.invalid(
+                            "It includes " + SEQUENTIAL + ", which is broken: " + weaker.reason(),
+                            weaker.evidence())
+                    : Verdict.unknown(KnownOrder.NO_REAL_TIME);
+        }
+        Verdict strongest = verdicts.get(USUAL);
+        if (order.processes() || (strongest != null && strongest.status() == Status.VALID)) {
+            return verdict;
+        }
+        // Convergence is about the last read of each process, so not even a violation is certain.
+        boolean open = ofProcesses(model)
+                ? verdict.status() != Status.INVALID
+                : model.equals("convergence");
+        return open ? Verdict.unknown(KnownOrder.NO_PROCESSES) : verdict;
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.measure.FreshReads;
@@ -116,6 +117,17 @@ public final class Judgement {
 
     /** The checkers that apply to the clients' operations, or that are requested. */
     private static List<Checker> checkers(Simulated simulated) {
+        Variant variant = simulated.variant();
+        boolean exceptions = variant.setup().cluster().work().exceptionsCrash()
+                || variant.expectations().stream()
+                        .anyMatch(one -> one.subject().equals(NoExceptions.NAME));
+        return exceptions
+                ? Stream.concat(ofOperations(simulated).stream(), Stream.of(Checkers.NO_EXCEPTIONS))
+                        .toList()
+                : ofOperations(simulated);
+    }
+
+    private static List<Checker> ofOperations(Simulated simulated) {
         Cluster cluster = simulated.variant().setup().cluster();
         if (!cluster.protocol().transactions()) {
             return cluster.protocol().keepsSessions(cluster.settings())

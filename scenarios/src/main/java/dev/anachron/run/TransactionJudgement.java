@@ -7,6 +7,8 @@ import dev.anachron.check.txn.Balances;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationJudge;
 import dev.anachron.check.txn.Transactions;
+import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.ReadTransactions;
 import dev.anachron.histories.Workload;
 import dev.anachron.report.Judged.Finding;
 import java.util.ArrayList;
@@ -24,6 +26,9 @@ public final class TransactionJudgement {
     public static final String USUAL = "strict-serializable";
     /** The level that decides the exit code for histories without times. */
     private static final String UNTIMED = "strong-session-serializable";
+
+    /** The level that decides the exit code for histories without times and processes. */
+    private static final String UNORDERED = "serializable";
 
     /**
      * The weakest level that keeps the total of a bank constant: a transfer is only visible with
@@ -77,6 +82,36 @@ public final class TransactionJudgement {
                 .toList();
     }
 
+    /** Judges a history from a file. Without processes, a level about sessions only holds if real time shows it. */
+    public static List<Finding> of(
+            ReadTransactions read, List<String> levels, @Nullable Long budget) {
+        if (read.workload() == Workload.BANK) {
+            return ofBank(read.transactions(), levels);
+        }
+        List<Finding> findings = of(read.transactions(), levels, budget);
+        return read.order().processes()
+                ? findings
+                : findings.stream()
+                        .map(finding -> needsProcesses(finding, read.transactions(), budget)
+                                ? new Finding(
+                                        finding.checker(),
+                                        finding.promise(),
+                                        Verdict.unknown(KnownOrder.NO_PROCESSES))
+                                : finding)
+                        .toList();
+    }
+
+    private static boolean needsProcesses(
+            Finding finding, Transactions history, @Nullable Long budget) {
+        Isolation level = Objects.requireNonNull(Isolation.of(finding.checker()));
+        if (level.time() != Isolation.Time.SESSION || finding.verdict().status() != Status.VALID) {
+            return false;
+        }
+        return !history.timed()
+                || HistoryJudgement.worst(of(history, List.of(level.inRealTime()), budget))
+                        != Status.VALID;
+    }
+
     private static String promise(String level) {
         return Objects.requireNonNull(Isolation.of(level)).promise();
     }
@@ -118,8 +153,8 @@ public final class TransactionJudgement {
      * bank.
      */
     public static List<Finding> deciding(
-            Transactions history, List<Finding> findings, List<String> asked) {
-        String level = history.timed() ? USUAL : UNTIMED;
+            KnownOrder order, List<Finding> findings, List<String> asked) {
+        String level = order.realTime() ? USUAL : order.processes() ? UNTIMED : UNORDERED;
         boolean usual = findings.stream().anyMatch(finding -> finding.checker().equals(level));
         return findings.stream()
                 .filter(finding ->

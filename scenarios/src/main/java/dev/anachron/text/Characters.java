@@ -20,6 +20,9 @@ public final class Characters {
     /** The value of {@link #peek} at the end. */
     public static final int END = -1;
 
+    /** The number of bytes that show whether a file is a text. */
+    private static final int BEGINNING = 512;
+
     private static final int BYTE_ORDER_MARK = 0xfeff;
     /** The most common old encoding, in which Excel saves CSV files in western countries. */
     private static final Charset WINDOWS = Charset.forName("windows-1252");
@@ -40,10 +43,14 @@ public final class Characters {
     public Characters(InputStream in) throws IOException, MalformedException {
         this.in = in;
         this.buffer = new byte[1 << 16];
-        this.filled = in.readNBytes(buffer, 0, 4);
+        this.filled = in.readNBytes(buffer, 0, BEGINNING);
         this.encoding = Encoding.of(Arrays.copyOf(buffer, filled));
-        if (encoding == Encoding.UTF_16LE && filled == 4 && buffer[2] == 0 && buffer[3] == 0) {
+        if (encoding == Encoding.UTF_16LE && filled >= 4 && buffer[2] == 0 && buffer[3] == 0) {
             throw new MalformedException(1, 1, "this is UTF-32; save the file as UTF-8");
+        }
+        if (encoding == Encoding.UTF_8 && isBinary(buffer, filled)) {
+            throw new MalformedException(
+                    1, 1, "this is not a text file; save or export it as text in UTF-8");
         }
         this.ahead = next();
         if (ahead == BYTE_ORDER_MARK) {
@@ -59,6 +66,19 @@ public final class Characters {
         this.line = line;
         this.column = column;
         this.ahead = next();
+    }
+
+    /**
+     * Whether there are several control characters that no text has. Zeros do not count, since they
+     * may be UTF-16 that was appended, which has a better message.
+     */
+    private static boolean isBinary(byte[] bytes, int length) {
+        int controls = 0;
+        for (int i = 0; i < length; i++) {
+            int one = bytes[i];
+            controls += (one > 0 && one < 8) || (one > 0x0d && one < 0x1a) ? 1 : 0;
+        }
+        return controls > 1;
     }
 
     /** Reads a part of a text that begins at this line and column. */

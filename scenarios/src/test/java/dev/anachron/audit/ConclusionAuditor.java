@@ -111,6 +111,12 @@ final class ConclusionAuditor {
                             .command()
                             .equals(new Command.Delete(operation.command().key()))
                     && empty.deletion().invokedNanos() < operation.returnedNanos();
+        } else if (claim instanceof Conclusion.Returned returned) {
+            return returned.removal().precedes(operation)
+                    && returned.removal()
+                            .command()
+                            .equals(new Command.Remove(operation.command().key(), returned.item()))
+                    && Value.items(operation.value()).contains(returned.item());
         } else if (claim instanceof Conclusion.SharedLock shared) {
             return !operation.client().equals(shared.successor())
                     && operation.command() instanceof Command.Write;

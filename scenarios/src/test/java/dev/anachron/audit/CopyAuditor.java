@@ -16,6 +16,7 @@ import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -102,6 +103,14 @@ final class CopyAuditor {
                             == other.change().version().position();
         } else if (claim instanceof Copy.Older older) {
             return isReceived(older);
+        } else if (claim instanceof Copy.Merged merged) {
+            String item = merged.item().text();
+            return auditor.isInTrace(merged.message())
+                    && merged.message().message().text().contains(item)
+                    && trace.of(Sent.class)
+                            .anyMatch(sent -> sent.atNanos() >= merged.atNanos()
+                                    && sent.from().equals(merged.message().to())
+                                    && sent.message().text().contains(item));
         } else if (claim instanceof Copy.Repeated repeated) {
             return repeated.applied().size() > 1
                     && repeated.applied().stream().allMatch(auditor::isInTrace)

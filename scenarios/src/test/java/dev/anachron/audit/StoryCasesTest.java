@@ -87,6 +87,22 @@ class StoryCasesTest {
     }
 
     @Test
+    void anItemThatCameBackIsFollowedToItsMerge() {
+        assertThat(Ran.of(
+                                "run",
+                                "merged-cart",
+                                "--variant",
+                                "union-of-sets",
+                                "--no-report",
+                                "--out",
+                                out.toString())
+                        .out())
+                .contains(
+                        "0.554 s  n3 got the copy of n2, which still had \"eggs\".",
+                        "So \"eggs\" came back");
+    }
+
+    @Test
     void aStepIsToldOnce() {
         assertThat(ran("run", "discovery", "--details", "--no-report").out())
                 .containsOnlyOnce("s1 paused.");

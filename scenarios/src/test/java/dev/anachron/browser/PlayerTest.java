@@ -185,7 +185,7 @@ class PlayerTest {
             Locator share = opened.in(1, ".turns .share");
             assertThat(share.textContent()).isEqualTo("Copy link to this step");
             share.click();
-            assertThat(share.textContent()).isEqualTo("Copied");
+            share.filter(new Locator.FilterOptions().setHasText("Copied")).waitFor();
             assertThat(opened.page().url()).contains("#variant-1@");
         }
     }

@@ -57,7 +57,7 @@ final class Agreement {
         }
         boolean first = page.variants().get(0).row().mark().wrong();
         expect(
-                !first || !page.reply().word().equals("Not in this run."),
+                !first || !page.reply().word().startsWith("Not in "),
                 "it says that nothing happened, and the first mark that something did");
     }
 

@@ -74,7 +74,7 @@ class CheckTest {
         assertThat(ran.out())
                 .contains("p0 write x=\"\\u001b[31mred\\u0007\"")
                 .doesNotContain("\u001b", "\u0007");
-        Ran bad = check(STALE.replace(":read", ":re\u0007ad"));
+        Ran bad = check(STALE.replaceFirst(":read", ":re\u0007ad"));
         assertThat(bad.err()).contains("unknown :f :re\\u0007ad").doesNotContain("\u0007");
     }
 

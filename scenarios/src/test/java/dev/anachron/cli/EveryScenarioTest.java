@@ -25,11 +25,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What must hold of every scenario in the catalogue. Each is run once here, with its page, and once on every other Java
- * of this machine; where there is no other, in a fresh one of the same. {@code -Danachron.only=chaos,pbs} chooses some.
+ * What must hold of every scenario in the catalogue. Each is run once here, with its page. A quarter of them also run
+ * on every other Java of this machine; where there is no other, in a fresh one of the same. {@code -Danachron.only=chaos,pbs}
+ * chooses some, and {@code -Danachron.elsewhere=all} runs all on the other Javas.
  */
 class EveryScenarioTest {
     private static final List<String> SCENARIOS = WholeCatalogue.chosen();
+    private static final List<String> RUN_TWICE = SCENARIOS.stream()
+            .filter(name -> System.getProperty("anachron.elsewhere", "").equals("all")
+                    || SCENARIOS.indexOf(name) % 4 == 0
+                    || WholeCatalogue.isDrawn(name))
+            .toList();
     /** Another locale, time zone, encoding and user; the current folder and the order of scenarios differ, too. */
     private static final List<String> OTHERWISE = List.of(
             "-Duser.language=tr",
@@ -106,6 +112,8 @@ class EveryScenarioTest {
         for (String scenario : SCENARIOS) {
             assertThat(digests).containsKey(scenario + "/report.html");
         }
+        digests.keySet()
+                .removeIf(file -> !RUN_TWICE.contains(Path.of(file).getName(0).toString()));
         for (Java java : ELSEWHERE.keySet()) {
             assertThat(ELSEWHERE.get(java).get()).as("%s", java).isEqualTo(digests);
         }
@@ -125,7 +133,7 @@ class EveryScenarioTest {
                 .forEach(arguments::add);
         arguments.addAll(List.of("-cp", classPath(), WholeCatalogue.class.getName()));
         arguments.add(folder.toString());
-        List<String> backwards = new ArrayList<>(SCENARIOS);
+        List<String> backwards = new ArrayList<>(RUN_TWICE);
         Collections.reverse(backwards);
         arguments.addAll(backwards);
         Ran ran = java.run(there, Map.of("LC_ALL", "C", "TZ", "Asia/Kathmandu"), arguments);

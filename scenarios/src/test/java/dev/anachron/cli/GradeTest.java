@@ -94,8 +94,8 @@ class GradeTest {
                   - { titel: Three, scenario: missing.yaml }
                 """);
         assertThat(grade(lab, step(0), "alice"))
-                .contains("lab.yaml:4:19: this is elsewhere; expected a file beside the lab")
-                .contains("lab.yaml:5:19: there is no file 'missing.yaml' here")
+                .contains("lab.yaml:4:19: '../../elsewhere.yaml' is elsewhere; expected a scenario")
+                .contains("lab.yaml:5:19: ", "missing.yaml: there is no such file")
                 .contains("lab.yaml:6:7: unknown key 'titel'");
     }
 }

@@ -65,7 +65,7 @@ class JavaOptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"run", "shrink", "odds", "sweep", "explore", "test", "site"})
+    @ValueSource(strings = {"run", "shrink", "odds", "sweep", "hunt", "explore", "test", "site"})
     void theJarAloneUsesTheSameOptions(String command) throws IOException {
         assertThat(options("17", command, "")).containsSequence(Jar.options(command));
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds texts that overlap or are cut in the pictures of a page. It reads their SVG, and measures with a real font. */
+/** Finds texts that overlap, are cut or found no place in the pictures of a page. It reads their SVG, and measures with a real font. */
 final class LabelJudge {
     private static final Pattern VIEW_BOX = Pattern.compile("viewBox=\"0 0 ([\\d.]+) ([\\d.]+)\"");
     private static final Pattern GROUP_OR_TEXT = Pattern.compile(
@@ -76,6 +76,8 @@ final class LabelJudge {
                 Double.parseDouble(size.group(2)) + 2);
         List<Text> texts = texts(svg);
         List<String> problems = new ArrayList<>();
+        attribute(svg.substring(0, svg.indexOf('>')), "data-omitted")
+                .ifPresent(words -> problems.add(picture + ": omitted: " + plain(words)));
         for (int i = 0; i < texts.size(); i++) {
             Text text = texts.get(i);
             if (!frame.contains(text.box()) || text.words().endsWith("…")) {

@@ -80,6 +80,7 @@ class TransactionsOfRunsTest {
         Path scenario = Files.writeString(
                 folder.resolve("cut.yaml"), """
                 name: cut
+                lenient: true # one case has a number and a list in one object
                 duration: 1s
                 cluster: { protocol: transactions, nodes: 1, disk: { sync: 5s } }
                 clients: [ { name: a } ]

@@ -42,6 +42,7 @@ class TranscriptsTest {
                         "blame --help",
                         "shrink --help",
                         "explore --help",
+                        "hunt --help",
                         "odds --help",
                         "verify --help",
                         "compare --help",
@@ -267,7 +268,7 @@ class TranscriptsTest {
                 faults:
                   - { at: 1ms, for: 50ms, partition: [[leader], [others]] }
                   - { at: 500ms, for: 200ms, pause: leader }
-                  - { at: 800ms, restart: n1 }
+                  - { at: 800ms, for: 1us, partition: [[n1], [n2]] }
                 """);
         Files.writeString(folder.resolve("bad.yaml"), """
                 name: bad

@@ -128,8 +128,8 @@ class UnusualTransactionsTest {
                 {:index 1, :process 0, :type :ok, :f :txn, :value [[:w :x 1] [:w :y 1]]}
                 """;
         assertThat(check(late).out()).contains("Strongest that held: strict-serializable.");
-        assertThat(check(late.replace(":index 2", ":index 3")).err())
-                .contains("history:2:9: :index 3 is there twice");
+        assertThat(check(late.replace(":index 2", ":index 3")).out())
+                .contains("Line 2 repeats :index 3, so the order of the file counts.");
         assertThat(check(late.replaceAll(":index \\d, ", "")).out())
                 .as("without an index the file has the order")
                 .doesNotContain("Strongest that held: strict-serializable.");
@@ -156,16 +156,16 @@ class UnusualTransactionsTest {
     @Test
     void everyEventNamesItsProcessAndType() throws IOException {
         String txn = one("[[:w :x 1] [:w :y 1]]");
-        assertThat(check(txn.replace(":process 0, ", "")).err())
-                .contains(":1:1: this has no :process; expected one", ":2:1: this has no :process");
+        assertThat(check(txn.replaceFirst(":process 0, ", "")).err())
+                .contains(":1:1: this has no :process; expected one");
         assertThat(check(txn.replaceFirst(":process", ":proces")).err().lines())
                 .singleElement()
                 .asString()
-                .contains(":1:1: this has no :process;", "is :proces meant to be it?");
-        assertThat(check(txn.replace(":process 0", ":process nil")).err())
-                .contains(":1:11: process nil; expected the number or the name of one");
+                .contains(":1:2: unknown field ':proces'; did you mean ':process'?");
+        assertThat(check(txn.replace(":process 0", ":process [0]")).err())
+                .contains(":1:11: process [0]; expected the number or the name of one");
         assertThat(check(txn.replaceFirst(":type", ":typ")).err())
-                .contains(":1:1: this has no :type;", "is :typ meant to be it?");
+                .contains(":1:14: unknown field ':typ'; did you mean ':type'?");
         assertThat(check(txn.replaceFirst(":ok", ":okay")).err())
                 .contains(":2:20: unknown :type :okay; expected one of :invoke, :ok");
     }
@@ -179,11 +179,11 @@ class UnusualTransactionsTest {
                 {:process 1, :time 100000000, :type :ok, :f :txn, :value [[:r :x nil]]}
                 """;
         assertThat(check(history).out())
-                .contains("Its times go back by 1s; the order of its events counts.");
+                .contains("first in line 3, by up to 1s; the order of the file was taken.");
         assertThat(check(history.replace(":time 0,", ":time 999000000,")
                                 .replace(":time 100000000,", ":time 1100000000,"))
                         .out())
-                .doesNotContain("Its times");
+                .contains("first in line 3, by up to 1ms;");
     }
 
     @Test

@@ -39,6 +39,11 @@ final class WholeCatalogue {
         return only.isEmpty() ? new Library().names() : List.of(only.split(","));
     }
 
+    /** Whether its charts are written as pictures. */
+    static boolean isDrawn(String scenario) {
+        return DRAWN.contains(scenario);
+    }
+
     /** Whether only one variant of it is run. */
     static boolean isInPart(String scenario) {
         return LONG.containsKey(scenario);
@@ -52,7 +57,7 @@ final class WholeCatalogue {
     /** Into a folder of its own name. */
     static Ran run(String scenario, Path out) {
         List<String> words = new ArrayList<>(List.of("run", scenario, "--details"));
-        words.addAll(List.of("--charts", DRAWN.contains(scenario) ? "all" : "none"));
+        words.addAll(List.of("--charts", isDrawn(scenario) ? "all" : "none"));
         words.addAll(List.of("--out", out.resolve(scenario).toString()));
         if (isInPart(scenario)) {
             words.addAll(List.of("--variant", LONG.get(scenario)));

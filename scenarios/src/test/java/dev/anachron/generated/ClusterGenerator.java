@@ -82,6 +82,11 @@ record ClusterGenerator(Draws draws) {
                 cluster, "handler-time", () -> draws.percent(30) ? "0ms" : draws.latency(0.01, 2));
         draws.perhaps(cluster, "handler-times", () -> map(message(parties), draws.millis(0.1, 10)));
         draws.perhaps(cluster, "queue", () -> draws.between(1, 4));
+        if (Integer.valueOf(4)
+                .equals(cluster.get(
+                        "queue"))) { // without a draw, so that scenarios keep their numbers
+            cluster.put("on-exception", "crash");
+        }
         if (draws.percent(20)) {
             cluster.put(
                     "disk",

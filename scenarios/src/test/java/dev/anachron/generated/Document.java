@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -93,6 +94,18 @@ public final class Document {
     Document without(List<Entry> gone) {
         List<List<Object>> paths = gone.stream().map(Entry::path).toList();
         return new Document(prunedMap(root, List.of(), paths::contains));
+    }
+
+    /** The value of an entry. */
+    Object value(List<Object> path) {
+        Object tree = root;
+        for (Object step : path) {
+            tree = Objects.requireNonNull(
+                    tree instanceof List<?> list
+                            ? list.get((Integer) step)
+                            : ((Map<?, ?>) tree).get(step));
+        }
+        return tree;
     }
 
     private static Map<String, Object> prunedMap(

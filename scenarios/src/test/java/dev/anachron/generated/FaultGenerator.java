@@ -58,6 +58,18 @@ record FaultGenerator(Draws draws, Parties parties, boolean heal) {
                 draws.perhaps(fault, "every", () -> draws.millis(40, lasts / 2.0));
             }
         }
+        if (!heal
+                && at % 7 == 3
+                && !fault.containsKey(
+                        "every")) { // without a draw, so that scenarios keep their numbers
+            fault.put(
+                    "when",
+                    map(
+                            "event",
+                            List.of("commit", "append", "election").get(at % 3),
+                            "nth",
+                            1 + at % 2));
+        }
         fault.put(kind.name(), argument(kind));
         return fault;
     }

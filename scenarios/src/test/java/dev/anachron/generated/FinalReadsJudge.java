@@ -158,9 +158,21 @@ final class FinalReadsJudge implements Judge {
                 .filter(read -> changes.stream()
                         .map(change -> homes.of(change.command()))
                         .allMatch(origin -> origin == null || origin.equals(read.servedBy())))
-                .filter(read -> !hasLeftItsLog(read, result))
+                .filter(read -> !hasLeftItsLog(read, result) && !isRepaired(read, result))
                 .map(Operation::value)
                 .toList();
+    }
+
+    /** Whether the node of a read took another version afterwards, since a final read at all replicas repaired it. */
+    private static boolean isRepaired(Operation read, Result result) {
+        return result.run().history().circumstances().leaderless()
+                && result.run()
+                        .trace()
+                        .of(Noted.class)
+                        .anyMatch(noted -> noted.atNanos() > read.returnedNanos()
+                                && noted.node().equals(read.servedBy())
+                                && noted.fact() instanceof Fact.Stored stored
+                                && stored.holding() == Holding.TAKEN);
     }
 
     /** Whether the node of a read has removed an entry that it had executed. Its state then shows what no log has. */

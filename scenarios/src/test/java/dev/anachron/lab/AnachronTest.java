@@ -118,4 +118,16 @@ class AnachronTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("history.edn:1:20: unknown :type :okay");
     }
+
+    @Test
+    void aHuntFailsWithTheSmallestScenarioAndItsPage() {
+        Trial raft = Anachron.cluster("raft", 3).clients(2, "register", "50/s");
+        raft.assertSurvivesHunt(30, "linearizable");
+        assertThatThrownBy(() -> Anachron.cluster(new Pair(), 2)
+                        .set("early-ack", "true")
+                        .clients(2, "register", "50/s")
+                        .assertSurvivesHunt(500))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll(" in run ", "story:", "protocol: pair", "report.html");
+    }
 }

@@ -40,6 +40,7 @@ class CatalogueTest {
         assertThat(loaded.scenario().question()).endsWith("?");
         assertThat(loaded.scenario().story()).isNotBlank();
         assertThat(loaded.scenario().tags()).isNotEmpty();
+        assertThat(loaded.notices()).isEmpty();
     }
 
     @ParameterizedTest
@@ -63,8 +64,13 @@ class CatalogueTest {
                             variant.captions()));
             Overrides only = new Overrides(List.of(), null, List.of(variant.name()));
             Loaded chosen = load(LIBRARY.find(name), only);
-            assertThat(load(new Source(name, chosen.resolvedYaml()), Overrides.NONE))
-                    .isEqualTo(chosen);
+            // Without the other variants, a setting that only they use gets a notice.
+            Loaded stored = load(new Source(name, chosen.resolvedYaml()), Overrides.NONE);
+            assertThat(chosen.notices()).isEmpty();
+            assertThat(stored.scenario()).isEqualTo(chosen.scenario());
+            assertThat(stored.resolvedYaml()).isEqualTo(chosen.resolvedYaml());
+            assertThat(stored.variantYamls()).isEqualTo(chosen.variantYamls());
+            assertThat(stored.drawnYamls()).isEqualTo(chosen.drawnYamls());
         }
     }
 

@@ -27,6 +27,7 @@ class FaultsMatterTest {
             async-failover     | async             | 2
             dethroned-leader   | local             | 1
             gc-pause-lock      | no-fencing        | 1
+            quorum-settings    | strong            | 1
             metadata-storm     | impatient         | 1
             github-2018        | told-afterwards   | 1
             ephemeral-election | recipe            | 1

@@ -63,7 +63,7 @@ class LibraryTest {
         Path scenario = Files.writeString(result.resolve("scenario.yaml"), "name: x\n");
         assertMessage(result, " is a folder; expected a YAML file, such as " + scenario);
         assertThatThrownBy(() -> library().find("./nowhere.yaml"))
-                .hasMessage("there is no file ./nowhere.yaml");
+                .hasMessage("./nowhere.yaml: there is no such file");
         assertThatThrownBy(() -> library().find("a\u0000.yaml"))
                 .hasMessage("'a\u0000.yaml' is not a path");
         Path large = Files.write(folder.resolve("large.yaml"), new byte[8_000_001]);

@@ -87,12 +87,11 @@ class MeasuredFilesTest {
                         "F/lost.csv:1:1: 'timeout' cannot be read; expected a duration with its"
                                 + " unit, for example 150ms");
         assertThat(problems("{ empirical: none.csv }"))
-                .containsExactly("F/mine.yaml:7:34: there is no file F/none.csv; expected a list of"
-                        + " durations or a CSV file beside the scenario");
+                .containsExactly("F/mine.yaml:7:34: F/none.csv: there is no such file");
         assertThat(problems("{ empirical: ../up.csv }"))
                 .containsExactly(
-                        "F/mine.yaml:7:34: '../up.csv' is not beside the scenario; expected a"
-                                + " path that leads down from its folder, for example rtt.csv");
+                        "F/mine.yaml:7:34: '../up.csv' is elsewhere; expected a CSV file in the"
+                                + " folder of this file, or in a folder below");
         Files.writeString(folder.resolve("empty.csv"), "header\n\n");
         assertThat(problems("{ empirical: empty.csv }"))
                 .contains(

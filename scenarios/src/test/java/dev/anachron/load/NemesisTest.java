@@ -71,7 +71,7 @@ class NemesisTest {
                 null,
                 Nemesis.Swarm.NONE);
         return NemesisFaults.draw(
-                nemesis, kinds, shards, RandomStream.root(seed).child("nemesis"));
+                nemesis, kinds, shards, List.of(), RandomStream.root(seed).child("nemesis"));
     }
 
     /** Whoever is down or cut off at the instants at which something begins is few enough. */

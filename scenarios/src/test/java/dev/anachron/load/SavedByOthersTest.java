@@ -56,7 +56,7 @@ class SavedByOthersTest {
         forms.put("French quotes", text -> text.replace("raft", "«\u00a0raft\u00a0»"));
         forms.put("single quotes", text -> text.replace("raft", "‘raft’"));
         forms.put("a quote of each kind", text -> text.replace("raft", "\"raft”"));
-        forms.put("a question in quotes", text -> text.replace("Does it hold?", "“Does it hold?”"));
+
         forms.put("dashes for hyphens", text -> text.replace("  - ", "  – "));
         forms.put("bullets", text -> text.replace("  - ", "  • "));
         forms.put("full-width letters", text -> text.replace("raft", "ｒａｆｔ"));

@@ -23,7 +23,7 @@ class ToldTest {
             questions:
               - { ask: Is the answer old?, answer: Yes, reason: Nobody asked the others. }
               - { variant: lease, at: 2s, ask: Who leads?, choices: [n1, n2], answer: n2, reason: n1 is down. }
-            duration: 1s
+            duration: 3s
             base: local
             cluster: { protocol: raft, nodes: [n1, n2, n3] }
             variants:

@@ -35,7 +35,7 @@ import java.util.List;
  * another one of the same width, so that texts need as much room in a picture as before.
  */
 public final class Rewording {
-    /** Characters that {@link dev.anachron.picture.render.TextWidth} takes to be equally wide. */
+    /** Characters that {@link dev.anachron.picture.layout.TextWidth} takes to be equally wide. */
     private static final List<String> EQUALLY_WIDE = List.of(
             "abcdeghknopquvxyz", "ilj", "frts", "mw", "ABCDEFGHKLNOPQRSTUVXYZ", "MW", "|!", "⇹⇥");
 

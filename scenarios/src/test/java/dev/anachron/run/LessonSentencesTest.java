@@ -68,7 +68,9 @@ class LessonSentencesTest {
             for (Variant variant : scenario.variants()) {
                 boolean first = needed.isEmpty();
                 if (first
-                        || claims.stream().anyMatch(one -> one.variant().equals(variant.name()))) {
+                        || claims.stream().anyMatch(one -> one.variant().equals(variant.name()))
+                        || written.told().answer().stream()
+                                .anyMatch(one -> one.variants().contains(variant.name()))) {
                     needed.add(run(scenario, variant));
                     runs.put(variant.name(), needed.get(needed.size() - 1));
                 }

@@ -524,6 +524,9 @@ public sealed interface Command extends Described
 
     /** Requests a lock until it is free, and returns a {@link Value.Grant}. */
     record Acquire(String key) implements Command {
+        /** The lock for which the candidates of a leader election compete. */
+        public static final String ELECTION = "election";
+
         @Override
         public void describe(Description to) {
             to.word("acquire").key(key);

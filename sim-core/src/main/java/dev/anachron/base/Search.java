@@ -3,6 +3,7 @@ package dev.anachron.base;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Searches a description, at any depth, for a named number, such as the term in
@@ -18,6 +19,7 @@ public final class Search implements Description {
     private Version version = Version.NONE;
     private String text = "";
     private Version sought = Version.NONE;
+    private @Nullable Value item;
 
     private Search(String name, LongPredicate wanted, String key) {
         this.name = name;
@@ -53,6 +55,13 @@ public final class Search implements Description {
     public static boolean saysVersion(Described described, Version wanted) {
         Search search = new Search("", value -> false, "");
         search.sought = wanted;
+        return search.in(described);
+    }
+
+    /** Whether the description contains this item in an object's state. An item that a command names does not count. */
+    public static boolean holdsItem(Described described, Value item) {
+        Search search = new Search("", value -> false, "");
+        search.item = item;
         return search.in(described);
     }
 
@@ -95,13 +104,22 @@ public final class Search implements Description {
 
     @Override
     public Description value(Described other) {
-        other.describe(this);
+        if (item != null && other instanceof Value value) {
+            found |= value.equals(item) || Value.items(value).contains(item);
+        } else if (item == null || !(other instanceof Command)) {
+            other.describe(this);
+        }
         return this;
     }
 
     @Override
+    public Description assign(String called, Value value) {
+        return item != null ? value(value) : Description.super.assign(called, value);
+    }
+
+    @Override
     public Description list(List<? extends Described> items) {
-        items.forEach(item -> item.describe(this));
+        items.forEach(this::value);
         return this;
     }
 

@@ -14,6 +14,7 @@ import dev.anachron.check.invariant.Integrity;
 import dev.anachron.check.invariant.LeaderAppendOnly;
 import dev.anachron.check.invariant.LeaderCompleteness;
 import dev.anachron.check.invariant.LogMatching;
+import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.invariant.StateMachineSafety;
 import dev.anachron.check.invariant.Termination;
 import dev.anachron.check.invariant.Validity;
@@ -39,6 +40,9 @@ import java.util.stream.Stream;
 public final class Checkers {
     /** The one promise about both single operations and transactions. */
     public static final Checker DURABILITY = new Durability();
+
+    /** For clusters whose nodes crash by their exceptions. In others, an exception ends the simulation. */
+    public static final Checker NO_EXCEPTIONS = new NoExceptions();
 
     /** In order of name. */
     public static final List<Checker> ALL = List.of(
@@ -83,6 +87,8 @@ public final class Checkers {
 
     /** All of them. */
     public static List<Checker> all() {
-        return Stream.of(ALL, COORDINATION, TRANSACTIONS).flatMap(List::stream).toList();
+        return Stream.of(ALL, COORDINATION, TRANSACTIONS, List.of(NO_EXCEPTIONS))
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client. It has one operation at a time. It repeats a request with the same serial number until
  * a node answers, follows redirects, and gives up after a time-out. Then the outcome is
- * {@code info}, unless every attempt was refused.
+ * {@code info}, unless every attempt was refused, and every copy that the network made of one.
  */
 public final class Client implements Node {
     /** The timers that clients set, with or without a session. */
@@ -97,10 +97,6 @@ public final class Client implements Node {
             this.session = session;
             this.asked = asked;
             this.ofWorkload = ofWorkload;
-        }
-
-        Outcome undone() {
-            return attempts.allRefused() ? Outcome.FAIL : Outcome.INFO;
         }
     }
 
@@ -204,7 +200,7 @@ public final class Client implements Node {
             current.session.forget();
         }
         if (response instanceof Response.Refused || response instanceof Response.Lost) {
-            finish(current.undone(), null, null, out);
+            finish(undone(current), null, null, out);
             return;
         }
         if (response instanceof Response.Busy) {
@@ -321,7 +317,7 @@ public final class Client implements Node {
     private void onGiveUp(Outbox out) {
         Waiting current = waiting;
         if (current != null) {
-            finish(current.undone(), null, null, out);
+            finish(undone(current), null, null, out);
         }
     }
 
@@ -342,6 +338,14 @@ public final class Client implements Node {
     }
 
     // Helpers, in call order
+
+    /** The outcome of an operation that ends without an answer. */
+    private Outcome undone(Waiting current) {
+        Request request = current.request;
+        boolean copied = !request.command().readsOnly()
+                && context.log().hasOpenCopy(settings.id(), request.serial());
+        return current.attempts.allRefused() && !copied ? Outcome.FAIL : Outcome.INFO;
+    }
 
     private boolean isIdle() {
         return waiting == null && afterWork == null;

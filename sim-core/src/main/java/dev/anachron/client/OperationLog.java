@@ -21,4 +21,9 @@ public interface OperationLog {
             Outcome outcome,
             Response.@Nullable Done done,
             @Nullable NodeId servedBy);
+
+    /** Whether the network has made a copy of a request of this operation that may still take effect. */
+    default boolean hasOpenCopy(NodeId client, long serial) {
+        return false;
+    }
 }

@@ -35,7 +35,9 @@ import dev.anachron.workload.Recipe;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,8 +70,8 @@ public final class SessionClient implements Node {
     private long heardNanos;
     /** The latest state that it has seen. */
     private Version seen = Version.NONE;
-    /** The changes that it was told of on this connection. */
-    private long told;
+    /** The changes that it was told of on this connection. A duplicate must not make up for one that was lost. */
+    private final Set<Changed> told = new LinkedHashSet<>();
 
     private final List<Watch> watches = new ArrayList<>();
     private final Deque<Question> questions = new ArrayDeque<>();
@@ -149,10 +151,10 @@ public final class SessionClient implements Node {
         } else if (message instanceof Connected connected && isOf(connected.session())) {
             onConnected(connected, out);
         } else if (message instanceof Changed changed && isOf(changed.session())) {
-            told++;
+            told.add(changed);
             onChanged(changed.path(), changed.children(), changed.at(), out);
         } else if (message instanceof Heard heard && isOf(heard.session())) {
-            if (heard.told() > told) { // a message was lost, which breaks a connection
+            if (heard.told() > told.size()) { // a message was lost, which breaks a connection
                 disconnect(out);
             }
         } else if (message instanceof Closed closed && isOf(closed.session())) {
@@ -173,7 +175,7 @@ public final class SessionClient implements Node {
         boolean first = timeoutNanos == 0;
         link = Link.CONNECTED;
         timeoutNanos = message.timeoutNanos();
-        told = 0;
+        told.clear();
         out.cancelTimer(RETRY_DUE);
         out.setTimer(ALIVE_DUE, timeoutNanos / THIRDS);
         if (first) {

@@ -63,7 +63,7 @@ final class DiskSearch {
             node.start(effects);
             nodes.add(node);
             found.add(new ProcessChanged(nowNanos, process.id, Change.RESTARTED, onDisk));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
             found.add(restarted);
             return; // a node that fails when it starts brings nothing back
         }

@@ -83,6 +83,19 @@ final class EventLoop {
         nowNanos = endNanos;
     }
 
+    /** As {@link #run(LongConsumer)}, but the run ends with the instant at which the observer has seen enough. */
+    void run(LongConsumer overseer, Observer observer) {
+        while (!queue.isEmpty()) {
+            overseer.accept(events);
+            queue.take();
+            if (queue.atNanos() != nowNanos && observer.hasSeenEnough(nowNanos)) {
+                return;
+            }
+            happen();
+        }
+        nowNanos = endNanos;
+    }
+
     /** Runs until a condition holds, or until no event is left. */
     void runUntil(BooleanSupplier enough) {
         while (!queue.isEmpty() && !enough.getAsBoolean()) {
@@ -93,6 +106,10 @@ final class EventLoop {
     /** Executes the earliest event; there must be one. */
     void step() {
         queue.take();
+        happen();
+    }
+
+    private void happen() {
         if (queue.atNanos() != nowNanos) {
             nowNanos = queue.atNanos();
             eventsBefore = events;

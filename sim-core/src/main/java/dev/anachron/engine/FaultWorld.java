@@ -108,6 +108,25 @@ final class FaultWorld implements World {
         return index;
     }
 
+    FaultType type() {
+        return type;
+    }
+
+    /** From now on the target {@code it} means this node. */
+    void triggeredBy(NodeId node) {
+        targets.triggeredBy(node);
+    }
+
+    /** Whether one of these targets means the party at this moment. */
+    boolean means(List<String> words, NodeId party) {
+        for (String word : words) {
+            if (targets.resolve(word).contains(party)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     void strike(Fault fault) {
         struckAtNanos = kernel.loop().nowNanos();
         type = fault.type();
@@ -275,7 +294,14 @@ final class FaultWorld implements World {
         boolean up = process.isUp();
         if (up) {
             count("crashes");
+            List<ActiveFaults> pauses = List.of(process.frozenBy, process.freezesWithin);
             process.crash(index);
+            if (type
+                    == FaultType
+                            .RESTART) { // after other crashes, this would change hashes of stored
+                // runs
+                pauses.forEach(kernel::endPauses);
+            }
         }
         process.downBy = process.downBy.with(index);
         return up;

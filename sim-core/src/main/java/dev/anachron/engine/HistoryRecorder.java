@@ -21,6 +21,8 @@ final class HistoryRecorder implements OperationLog {
     private final Recorder recorder;
     private final List<Operation> operations = new ArrayList<>();
 
+    final RequestCopies copies = new RequestCopies();
+
     HistoryRecorder(EventLoop loop, Recorder recorder) {
         this.loop = loop;
         this.recorder = recorder;
@@ -64,13 +66,12 @@ final class HistoryRecorder implements OperationLog {
                 done == null ? Version.NONE : done.position(),
                 servedBy);
         operations.set(id, ended);
-        recorder.completed(
-                loop.nowNanos(),
-                id,
-                ended.client(),
-                ended.command(),
-                outcome.text(),
-                ended.value());
+        recorder.completed(ended);
+    }
+
+    @Override
+    public boolean hasOpenCopy(NodeId client, long serial) {
+        return copies.isOpen(client, serial);
     }
 
     History finish(Circumstances circumstances) {

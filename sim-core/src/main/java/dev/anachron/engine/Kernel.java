@@ -24,6 +24,8 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.storage.Disk;
 import dev.anachron.trace.Aftermath;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.NodeException;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
@@ -78,6 +80,9 @@ final class Kernel implements FaultCounters {
     private @Nullable Reach reach;
 
     private final @Nullable Watch watch;
+    private @Nullable Triggers triggers;
+    private @Nullable Observer observer;
+    private final List<NodeException> exceptions = new ArrayList<>();
     /** Makes the nodes of this run. */
     private Protocol protocol;
     /** Make the nodes of other versions, by the names of their protocols. */
@@ -107,6 +112,12 @@ final class Kernel implements FaultCounters {
     /** Changes all random draws from this instant on, before any other event of the instant. */
     void turn(Simulation.Turn turn) {
         loop.at(turn.atNanos(), turning, turn, 0);
+    }
+
+    /** Shows the events to an observer, which may end the run. */
+    void observedBy(Observer other) {
+        observer = other;
+        recorder.add(other);
     }
 
     private final Event turning = new Event() {
@@ -142,6 +153,8 @@ final class Kernel implements FaultCounters {
         prepare();
         if (overseer == null) {
             loop.run();
+        } else if (observer != null) {
+            loop.run(overseer, observer);
         } else {
             loop.run(overseer);
         }
@@ -164,7 +177,8 @@ final class Kernel implements FaultCounters {
                 disks.found(),
                 liars,
                 others.isEmpty() ? protocol.finalState(disks.nodes()) : null,
-                causes == null ? new TreeMap<>() : causes.underWay());
+                causes == null ? new TreeMap<>() : causes.underWay(),
+                exceptions);
         return run.with(
                 run.trace().with(aftermath).with(causes == null ? List.of() : causes.reasons()));
     }
@@ -281,6 +295,10 @@ final class Kernel implements FaultCounters {
         RandomStream own = random.child("fault").child(stream);
         FaultWorld world = new FaultWorld(this, index, own);
         faults.add(world);
+        if (planned.isTriggered()) {
+            triggers().plan(planned, world);
+            return;
+        }
         loop.at(planned.atNanos(), world.strike, planned.fault(), index);
         boolean recurs = planned.everyNanos() != SimTime.NEVER;
         Event end = recurs ? new Recurrence(this, planned, world).end : world.end;
@@ -288,6 +306,15 @@ final class Kernel implements FaultCounters {
             long endNanos = SimTime.plus(planned.atNanos(), planned.forNanos());
             loop.at(endNanos, end, planned.fault(), index);
         }
+    }
+
+    /** Runs without triggers need not pay for them. */
+    private Triggers triggers() {
+        if (triggers == null) {
+            triggers = new Triggers(this);
+            recorder.add(triggers);
+        }
+        return triggers;
     }
 
     private void startClient(int index, int number) {
@@ -416,6 +443,10 @@ final class Kernel implements FaultCounters {
         return recorder;
     }
 
+    RequestCopies copies() {
+        return history.copies;
+    }
+
     void lies(NodeId traitor) {
         liars.add(traitor);
     }
@@ -449,6 +480,19 @@ final class Kernel implements FaultCounters {
         faults.get(fault).countAtLeast(effect, value);
     }
 
+    boolean isNode(NodeId party) {
+        return process(party).index < setup.cluster().nodes().size();
+    }
+
+    /** Crashes a node that has thrown an exception. The trace shows that as a fault which never ends. */
+    void threw(NodeId node, String doing, Throwable thrown) {
+        NodeException exception = NodeException.of(loop.nowNanos(), node, doing, thrown);
+        exceptions.add(exception);
+        FaultWorld world = new FaultWorld(this, faults.size(), random.child("exception"));
+        faults.add(world);
+        world.strike(new UncaughtException(exception));
+    }
+
     SimProcess party(int index) {
         return parties.get(index);
     }
@@ -475,7 +519,16 @@ final class Kernel implements FaultCounters {
         ActiveFaults crashes = process.downBy;
         int unreadableBy = process.disk.recover();
         if (unreadableBy == Disk.NOBODY) {
-            Node fresh = create(process);
+            Node fresh;
+            try {
+                fresh = create(process);
+            } catch (SimulationException e) {
+                process.fail("while it started", e.getCause() == null ? e : e.getCause(), e);
+                return;
+            } catch (AssertionError e) {
+                process.fail("while it started", e);
+                return;
+            }
             recorder.processChanged(
                     loop.nowNanos(), process, Change.RESTARTED, process.found(fresh), fault);
             process.start(fresh);
@@ -487,6 +540,18 @@ final class Kernel implements FaultCounters {
         crashes.forEach(crash -> {
             if (!actsOnAnybody(crash)) {
                 faults.get(crash).undone();
+            }
+        });
+    }
+
+    /** Ends those of these pauses that no longer hold any process. */
+    void endPauses(ActiveFaults pauses) {
+        pauses.forEach(pause -> {
+            if (faults.get(pause).type() == FaultType.PAUSE
+                    && parties.stream()
+                            .noneMatch(party -> party.frozenBy.contains(pause)
+                                    || party.freezesWithin.contains(pause))) {
+                faults.get(pause).undone();
             }
         });
     }

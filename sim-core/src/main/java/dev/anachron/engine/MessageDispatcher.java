@@ -9,6 +9,7 @@ import dev.anachron.network.Link;
 import dev.anachron.network.LinkRule;
 import dev.anachron.network.Network;
 import dev.anachron.spi.Message;
+import dev.anachron.spi.Request;
 import dev.anachron.trace.Disturbance.Effect;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,7 @@ final class MessageDispatcher implements Network.Carrier {
     private final EventLoop loop;
     private final Recorder recorder;
     private final Network network;
+    private final RequestCopies copies;
     /** The known routes, in a hash table by the receiver's name. It is never iterated. */
     private @Nullable Route[] routes = new Route[8];
 
@@ -68,6 +70,7 @@ final class MessageDispatcher implements Network.Carrier {
         this.loop = kernel.loop();
         this.recorder = kernel.recorder();
         this.network = kernel.network();
+        this.copies = kernel.copies();
     }
 
     /** The message's own number. */
@@ -87,6 +90,7 @@ final class MessageDispatcher implements Network.Carrier {
         if (id >= MESSAGES_AT_MOST) {
             throw new IllegalStateException("more than " + MESSAGES_AT_MOST + " messages in a run");
         }
+        copies.sent(receiver, message);
         long latencyNanos = route.link.drawLatencyNanos(message);
         if (laterNanos > 0 || network.hasRules()) {
             Envelope envelope = new Envelope(id, from.id, receiver, message, now, 0);
@@ -110,6 +114,7 @@ final class MessageDispatcher implements Network.Carrier {
     /** Drops a message that has arrived here. */
     void refuse(NodeId sender, Message message, long word, Effect effect, int fault) {
         String why = from.id + (effect == Effect.RECEIVER_DOWN ? " is down" : " has a full queue");
+        copies.lost(message);
         recorder.dropped(
                 loop.nowNanos(), number(word), sender, from.id, message, why, effect, fault);
     }
@@ -164,6 +169,7 @@ final class MessageDispatcher implements Network.Carrier {
             recorder.causes.disturbed(envelope.id(), fate, fault);
         }
         if (fate instanceof Fate.Drop drop) {
+            copies.lost(envelope.message());
             recorder.dropped(
                     loop.nowNanos(),
                     envelope.id(),
@@ -175,6 +181,9 @@ final class MessageDispatcher implements Network.Carrier {
                     fault);
         } else if (fate instanceof Fate.Alter alter) {
             recorder.altered(loop.nowNanos(), envelope.id(), alter.into());
+        } else if (fate instanceof Fate.Duplicate
+                && envelope.message() instanceof Request request) {
+            copies.duplicated(request);
         } else if (fate instanceof Fate.Hold) {
             if (fault == FaultCounters.NOBODY) {
                 throw new IllegalStateException("only a fault may hold messages");

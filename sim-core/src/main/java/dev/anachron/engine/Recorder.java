@@ -8,8 +8,8 @@ import dev.anachron.base.Fingerprint;
 import dev.anachron.base.Fnv;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
-import dev.anachron.base.Value;
 import dev.anachron.fault.Fault;
+import dev.anachron.history.Operation;
 import dev.anachron.spi.Durable;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
@@ -18,11 +18,14 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Disturbance.Effect;
+import dev.anachron.trace.Events;
 import dev.anachron.trace.FaultDescription;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.LeaderEvents;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceSink;
 import dev.anachron.trace.WaitingRequests;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +59,9 @@ final class Recorder {
     /** Counts the requests of clients if the trace will not show them. */
     private final @Nullable WaitingRequests requests;
 
+    /** Null unless only insights are kept, and the run may be measured. */
+    private final @Nullable LeaderEvents leaders;
+
     /** Null unless all events are kept. */
     final @Nullable CauseRecorder causes;
 
@@ -63,6 +69,8 @@ final class Recorder {
     private int inputs;
 
     private int cause;
+
+    private Observer[] observers = {};
 
     private final Digest digest = new Digest();
     private final Fingerprint fingerprint = new Fingerprint();
@@ -90,7 +98,13 @@ final class Recorder {
         boolean insightsOnly = sink != null && sink.wantsInsightsOnly();
         this.sink = insightsOnly ? null : sink;
         this.requests = insightsOnly ? new WaitingRequests() : null;
+        this.leaders = insightsOnly && digesting ? new LeaderEvents() : null;
         this.causes = this.sink == null ? null : new CauseRecorder();
+    }
+
+    void add(Observer observer) {
+        observers = Arrays.copyOf(observers, observers.length + 1);
+        observers[observers.length - 1] = observer;
     }
 
     /** The input whose handler makes the present events. */
@@ -125,6 +139,12 @@ final class Recorder {
     /** The most requests that a node had not taken up yet; for a trace of insights only. */
     int longestQueue() {
         return requests == null ? 0 : requests.longest();
+    }
+
+    /** The events for {@link Events#aboutLeaders}; null if they were not picked. */
+    @Nullable
+    Events aboutLeaders() {
+        return leaders == null ? null : leaders.events();
     }
 
     Run.Messages messages() {
@@ -165,6 +185,12 @@ final class Recorder {
         } else if (requests != null && message instanceof Request) {
             requests.sent(atNanos, id, to.id);
         }
+        if (leaders != null) {
+            leaders.sent(atNanos, id, from.id, to.id, message);
+        }
+        for (Observer observer : observers) {
+            observer.sent(atNanos, from.id, message);
+        }
         return id;
     }
 
@@ -185,6 +211,12 @@ final class Recorder {
                     atNanos, arrivedNanos, id, from, to.id, message, cause, causes.ended(id)));
         } else if (requests != null && message instanceof Request) {
             requests.left(atNanos, id);
+        }
+        if (leaders != null) {
+            leaders.delivered(atNanos, id, from, to.id, message);
+        }
+        for (Observer observer : observers) {
+            observer.received(atNanos, to.id, message);
         }
     }
 
@@ -243,6 +275,13 @@ final class Recorder {
         }
     }
 
+    /** Neither the trace nor the hash has the setting of a timer. */
+    void timerSet(SimProcess process, Timer timer, long delayNanos) {
+        for (Observer observer : observers) {
+            observer.timerSet(process.id, timer, delayNanos);
+        }
+    }
+
     void saved(long atNanos, SimProcess process, Durable durable) {
         lastNanos = atNanos;
         if (digesting) {
@@ -261,7 +300,14 @@ final class Recorder {
             digestDescribed(atNanos, NOTED, process.index, 0);
         }
         if (insights != null) {
-            insights.take(new TraceEvent.Noted(atNanos, process.id, fact, cause));
+            TraceEvent.Noted noted = new TraceEvent.Noted(atNanos, process.id, fact, cause);
+            insights.take(noted);
+            if (leaders != null) {
+                leaders.noted(noted);
+            }
+        }
+        for (Observer observer : observers) {
+            observer.noted(atNanos, process.id, fact);
         }
     }
 
@@ -289,25 +335,33 @@ final class Recorder {
         if (sink != null) {
             sink.take(new TraceEvent.Invoked(atNanos, operation, client, command, cause));
         }
+        for (Observer observer : observers) {
+            observer.invoked(atNanos, client, command);
+        }
     }
 
-    void completed(
-            long atNanos,
-            int operation,
-            NodeId client,
-            Command command,
-            String outcome,
-            Value value) {
+    void completed(Operation ended) {
+        long atNanos = ended.returnedNanos();
+        String outcome = ended.outcome().text();
         lastNanos = atNanos;
         if (digesting) {
-            value.describe(fingerprint.begin());
+            ended.value().describe(fingerprint.begin());
             digestDescribed(atNanos, COMPLETED, 0, 0);
-            digest.mix(operation);
+            digest.mix(ended.id());
             digest.mix(outcome);
         }
         if (sink != null) {
             sink.take(new TraceEvent.Completed(
-                    atNanos, operation, client, command, outcome, value, cause));
+                    atNanos,
+                    ended.id(),
+                    ended.client(),
+                    ended.command(),
+                    outcome,
+                    ended.value(),
+                    cause));
+        }
+        for (Observer observer : observers) {
+            observer.completed(ended);
         }
     }
 
@@ -329,10 +383,18 @@ final class Recorder {
             digest.mix(change.name());
         }
         if (insights != null) {
-            insights.take(new TraceEvent.ProcessChanged(atNanos, process.id, change, found, fault));
+            TraceEvent.ProcessChanged changed =
+                    new TraceEvent.ProcessChanged(atNanos, process.id, change, found, fault);
+            insights.take(changed);
+            if (leaders != null && change == TraceEvent.ProcessChanged.Change.CRASHED) {
+                leaders.crashed(changed);
+            }
         }
         if (requests != null && change == TraceEvent.ProcessChanged.Change.CRASHED) {
             requests.crashed(atNanos, process.id);
+        }
+        for (Observer observer : observers) {
+            observer.processChanged(atNanos, process.id, change);
         }
     }
 
@@ -375,6 +437,9 @@ final class Recorder {
                     began ? telling.began() : telling.ended(),
                     telling.lies());
             insights.take(new TraceEvent.FaultChanged(atNanos, fault, began, what, description));
+        }
+        for (Observer observer : observers) {
+            observer.faultChanged(atNanos, fault, type, began && strike.heal() != null);
         }
     }
 }

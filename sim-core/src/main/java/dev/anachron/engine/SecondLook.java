@@ -7,10 +7,10 @@ import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceSink;
 import dev.anachron.trace.TraceStore;
 import dev.anachron.trace.WarsLatencies;
-
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Repeats a run from its seed to get data that the first run did not keep. Few runs need this, so
@@ -27,8 +27,25 @@ public final class SecondLook {
      */
     public static Run onDemand(
             Supplier<TraceStore> stores, Setup setup, long seed, LongConsumer overseer) {
+        return onDemand(stores, setup, seed, overseer, null);
+    }
+
+    /**
+     * As {@link #onDemand}, for a search: an observer sees the run and may end it early. The run has no valid hash, which
+     * saves time.
+     */
+    public static Run observed(Setup setup, long seed, LongConsumer overseer, Observer observer) {
+        return onDemand(TraceStore::inMemory, setup, seed, overseer, observer);
+    }
+
+    private static Run onDemand(
+            Supplier<TraceStore> stores,
+            Setup setup,
+            long seed,
+            LongConsumer overseer,
+            @Nullable Observer observer) {
         TraceStore store = stores.get();
-        Recorder recorder = new Recorder(true, new TraceSink() {
+        Recorder recorder = new Recorder(observer == null, new TraceSink() {
             @Override
             public void take(TraceEvent event) {
                 store.take(event);
@@ -39,22 +56,27 @@ public final class SecondLook {
                 return true;
             }
         });
-        Simulation whole = Simulation.of(setup, seed).overseenBy(overseer);
-        return new Kernel(setup, seed, recorder, null)
-                .run(
-                        overseer,
-                        hash -> new Trace(
-                                new InsightEvents(
-                                        store.events(),
-                                        recorder.messages().sent(),
-                                        recorder.lastNanos(),
-                                        recorder.longestQueue(),
-                                        () -> whole.into(stores.get())
-                                                .run()
-                                                .trace()
-                                                .events()),
-                                hash,
-                                setup.cluster().shards()));
+        Kernel kernel = new Kernel(setup, seed, recorder, null);
+        if (observer != null) {
+            kernel.observedBy(observer);
+        }
+        return kernel.run(
+                overseer,
+                hash -> new Trace(
+                        new InsightEvents(
+                                store.events(),
+                                recorder.messages().sent(),
+                                recorder.lastNanos(),
+                                recorder.longestQueue(),
+                                recorder.aboutLeaders(),
+                                () -> Simulation.of(setup.lasting(kernel.nowNanos()), seed)
+                                        .overseenBy(overseer)
+                                        .into(stores.get())
+                                        .run()
+                                        .trace()
+                                        .events()),
+                        hash,
+                        setup.cluster().shards()));
     }
 
     /**

@@ -48,7 +48,7 @@ final class SimProcess {
     ActiveFaults fullBy = ActiveFaults.NONE;
 
     /** The faults that will freeze it in the middle of its next handler. */
-    private ActiveFaults freezesWithin = ActiveFaults.NONE;
+    ActiveFaults freezesWithin = ActiveFaults.NONE;
 
     private final Kernel kernel;
     private final EventLoop loop;
@@ -174,8 +174,9 @@ final class SimProcess {
         effects.open(TraceEvent.NO_INPUT);
         try {
             fresh.start(effects);
-        } catch (RuntimeException e) {
-            throw failed("while it started", e);
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            fail("while it started", e);
+            return;
         }
         work(null);
     }
@@ -308,8 +309,9 @@ final class SimProcess {
         urgent.open(recorder.cause());
         try {
             handler.run();
-        } catch (RuntimeException e) {
-            throw failed("handling " + what, e);
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            fail("handling " + what, e);
+            return;
         }
         urgent.close();
         if (urgent.saveCount > 0) {
@@ -326,8 +328,9 @@ final class SimProcess {
         effects.open(recorder.cause());
         try {
             node().onMessage(from, message, effects);
-        } catch (RuntimeException e) {
-            throw failed("handling " + message.text() + " from " + from, e);
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            fail("handling " + message.text() + " from " + from, e);
+            return;
         }
         work(message);
     }
@@ -336,6 +339,23 @@ final class SimProcess {
     void explain(Reason.Kind kind, NodeId party, Described why) {
         if (recorder.causes != null) {
             recorder.causes.reason(loop.nowNanos(), id, recorder.cause(), kind, party, why);
+        }
+    }
+
+    /** A handler has thrown: the node crashes if the set-up says so; otherwise the simulation ends. */
+    void fail(String doing, Throwable thrown) {
+        fail(doing, thrown, thrown instanceof RuntimeException e ? failed(doing, e) : null);
+    }
+
+    /** As {@link #fail(String, Throwable)}. The simulation ends with the given exception, or else with the error. */
+    void fail(String doing, Throwable thrown, @Nullable SimulationException end) {
+        if (kernel.setup().cluster().work().exceptionsCrash() && kernel.isNode(id)) {
+            urgent.clear();
+            kernel.threw(id, doing, thrown);
+        } else if (end != null) {
+            throw end;
+        } else {
+            throw (Error) thrown;
         }
     }
 
@@ -438,8 +458,9 @@ final class SimProcess {
         effects.open(recorder.cause());
         try {
             node().onTimer(timer, effects);
-        } catch (RuntimeException e) {
-            throw failed("handling its timer " + timer.text(), e);
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            fail("handling its timer " + timer.text(), e);
+            return;
         }
         if (timer.isTraced() || effects.isSeen()) {
             work(null);
@@ -555,6 +576,7 @@ final class SimProcess {
                                 + " the 292 years that virtual time can count");
             }
             arm(timer, SimTime.plus(local, delayNanos));
+            recorder.timerSet(this, timer, delayNanos);
             return;
         }
         Timers.Entry entry = timers.find(timer);

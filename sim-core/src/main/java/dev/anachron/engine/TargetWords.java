@@ -7,10 +7,10 @@ import dev.anachron.base.Shards.Shard;
 import dev.anachron.fault.Targets;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.spi.NodeState;
-
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the nodes for the target words of a fault when it strikes. Random choices are drawn once.
@@ -25,13 +25,23 @@ final class TargetWords {
      */
     private final SortedMap<String, List<NodeId>> shuffled = new TreeMap<>();
 
+    /** The node whose event triggered the fault; null if none did. */
+    private @Nullable NodeId it;
+
     TargetWords(Kernel kernel, RandomStream random) {
         this.kernel = kernel;
         this.cluster = kernel.setup().cluster();
         this.random = random;
     }
 
+    void triggeredBy(NodeId node) {
+        it = node;
+    }
+
     List<NodeId> resolve(String word) {
+        if (it != null && word.equals(Targets.IT) && kernel.find(new NodeId(word)) == null) {
+            return List.of(it);
+        }
         String role = Targets.role(word);
         return role.equals(word)
                 ? resolve(word, new Shard("", cluster.nodes()))

@@ -61,6 +61,10 @@ public sealed interface Conclusion extends Claim {
     record Apart(long atNanos, Operation operation, Operation other)
             implements Conclusion, OfOperation {}
 
+    /** A read found an item whose removal had been acknowledged. */
+    record Returned(long atNanos, Operation operation, Operation removal, Value item)
+            implements Conclusion, OfOperation {}
+
     /** One request took effect more than once. */
     record DoneAgain(long atNanos, int count) implements Conclusion {}
 

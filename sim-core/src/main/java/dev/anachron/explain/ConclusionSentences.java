@@ -41,7 +41,7 @@ record ConclusionSentences(Notation say) {
         }
         Conclusion.LostDuring most = (Conclusion.LostDuring) conclusion;
         return most.strike().description().sentence() + " " + most.count() + " of the "
-                + most.total() + " lost writes were acknowledged before that ended, at "
+                + most.total() + " lost writes were acknowledged between then and its end at "
                 + SimTime.moment(most.endNanos()) + ".";
     }
 
@@ -159,6 +159,10 @@ record ConclusionSentences(Notation say) {
                             ? ""
                             : " " + Digits.grouped(empty.count()) + " reads found nothing until "
                                     + SimTime.moment(empty.untilNanos()) + ".");
+        } else if (conclusion instanceof Conclusion.Returned returned) {
+            return "So " + returned.item().text() + " came back: "
+                    + say.name(returned.removal().client())
+                    + " had removed it, and no client added it again.";
         } else if (conclusion instanceof Conclusion.SharedLock shared) {
             return sharedLock(shared, client);
         } else if (conclusion instanceof Conclusion.Furthest furthest) {
@@ -224,7 +228,7 @@ record ConclusionSentences(Notation say) {
                     : "its state is no longer what the log says";
         } else if (last instanceof Fact.Lease lease) {
             return "two clients "
-                    + (lease.lock().equals(StepSentences.ELECTION)
+                    + (lease.lock().equals(Command.Acquire.ELECTION)
                             ? "led"
                             : "had the " + lease.lock())
                     + " at the same time";

@@ -2,9 +2,11 @@ package dev.anachron.explain;
 
 import dev.anachron.base.Action;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
@@ -71,6 +73,9 @@ public sealed interface Copy extends Claim {
             Fact.Written older,
             @Nullable NodeId from,
             boolean hint) implements Copy {}
+
+    /** A node that had removed an item got the copy of another node that still had it. Afterwards it had the item again. */
+    record Merged(long atNanos, Delivered message, long sentNanos, Value item) implements Copy {}
 
     /** A node executed one request as several entries. */
     record Repeated(long atNanos, List<Noted> applied) implements Copy {}

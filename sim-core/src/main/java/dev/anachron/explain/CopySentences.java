@@ -66,6 +66,11 @@ record CopySentences(Notation say) {
                                     + (older.hint()
                                             ? ", which had kept it as a hint for another node."
                                             : "."));
+        } else if (copy instanceof Copy.Merged merged) {
+            String node = say.name(merged.message().to());
+            return node + " got the copy of " + say.name(merged.message().from())
+                    + ", which still had " + merged.item().text() + ". After the merge, " + node
+                    + " had it again.";
         } else if (copy instanceof Copy.Repeated repeated) {
             List<Fact.Apply> all = repeated.applied().stream()
                     .map(noted -> (Fact.Apply) noted.fact())

@@ -10,8 +10,10 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.coordination.Wakings;
 import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.check.measure.EmptyReads;
+import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.staleness.CommitTimes;
@@ -69,7 +71,9 @@ public final class Explanation {
         if (!claims.isEmpty()) {
             cause(claims.stream().mapToLong(Claim::atNanos).max().orElseThrow(), run, causes)
                     .ifPresent(claims::add);
-            boolean isTold = claims.stream().anyMatch(claim -> claim instanceof Conclusion.Outage);
+            boolean isTold = claims.stream()
+                    .anyMatch(claim -> claim instanceof Conclusion.Outage
+                            || claim instanceof Conclusion.Returned);
             largest(verdict, run)
                     .filter(remark -> !isTold && !isAboutNeedlessFault(remark, claims, causes))
                     .ifPresent(claims::add);
@@ -197,6 +201,10 @@ public final class Explanation {
 
     private static List<Claim> ofEvidence(
             String subject, Verdict verdict, Dossier run, Causes causes) {
+        if (subject.equals(NoExceptions.NAME)) {
+            return ExceptionStory.of(
+                    run.trace().aftermath().exceptions().get(0), new StoryBuilder(run, causes));
+        }
         List<Operation> blamed = blamed(verdict, run.history());
         List<Noted> facts = verdict.evidence().stream()
                 .flatMap(piece -> Stream.ofNullable(piece.noted()))
@@ -213,6 +221,8 @@ public final class Explanation {
             return SessionSteps.story(verdict, facts, story);
         } else if (subject.equals(EmptyReads.NAME) && !blamed.isEmpty()) {
             return EmptyReadStory.of(new EmptyReads().errors(story.part), story);
+        } else if (subject.equals(ReturnedItems.NAME) && blamed.size() == 2) {
+            return ReturnedItemStory.of(blamed.get(0), blamed.get(1), story);
         }
         List<Claim> ofLock = blamed.stream()
                 .filter(FencedWrites::is)

@@ -1,5 +1,6 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -17,9 +18,6 @@ import java.util.List;
 
 /** The sentences for things that happened. */
 record StepSentences(Notation say) {
-    /** The path under which the recipe for elections keeps its nodes. */
-    static final String ELECTION = "election";
-
     String of(Step step) {
         if (step instanceof Step.Fault fault) {
             fault.event().description().parties().forEach(say::name);
@@ -228,7 +226,7 @@ record StepSentences(Notation say) {
                 client + " was given the " + lease.lock() + " with token " + lease.token();
             case RELEASED ->
                 client + " gave "
-                        + (lease.lock().equals(ELECTION)
+                        + (lease.lock().equals(Command.Acquire.ELECTION)
                                 ? "up the lead"
                                 : "the " + lease.lock() + " back");
             case EXPIRED ->
@@ -254,7 +252,7 @@ record StepSentences(Notation say) {
         }
         Step.Holder holder = (Step.Holder) step;
         Fact.Lease lease = (Fact.Lease) holder.noted().fact();
-        String office = lease.lock().equals(ELECTION) ? " leads" : " has the lock";
+        String office = lease.lock().equals(Command.Acquire.ELECTION) ? " leads" : " has the lock";
         NodeId other = holder.other();
         return say.name(lease.client())
                 + (holder.expired()

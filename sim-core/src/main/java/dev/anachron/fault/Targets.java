@@ -13,6 +13,9 @@ public final class Targets {
     /** Every node that no other group of the same fault names. */
     public static final String OTHERS = "others";
 
+    /** In a fault with a trigger, the node that had the event, unless a party has this name. */
+    public static final String IT = "it";
+
     /** The word for all clients. */
     public static final String CLIENTS = "clients";
 

@@ -9,6 +9,7 @@ import dev.anachron.base.Shards.Shard;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.fault.Fault;
+import dev.anachron.fault.Trigger;
 import dev.anachron.network.Topology;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
@@ -145,6 +146,12 @@ public record Setup(
                     .orElse(new Version(protocol, settings, nodes));
         }
 
+        /** This cluster as it is when all nodes have this version. */
+        public Cluster as(Version version) {
+            return new Cluster(
+                    version.protocol(), nodes, regions, shards, version.settings(), clocks, work);
+        }
+
         /** The nodes of a shard, which run the protocol together. */
         public Deployment deployment(Shard shard) {
             return new Deployment(shard.nodes(), regions.among(shard.nodes()), settings);
@@ -177,13 +184,26 @@ public record Setup(
      * @param flushEveryNanos the interval at which the page cache is flushed; 0 if a node waits
      *     until its writes are durable
      * @param queue the greatest number of clients' requests that wait for it; 0 for no limit
+     * @param exceptionsCrash whether an exception in a handler crashes the node, instead of ending the simulation
      */
     public record Work(
             Latency handler,
             SortedMap<String, Latency> byType,
             Latency diskWrite,
             long flushEveryNanos,
-            long queue) {
+            long queue,
+            boolean exceptionsCrash) {
+
+        /** Work in which an exception ends the simulation. */
+        public Work(
+                Latency handler,
+                SortedMap<String, Latency> byType,
+                Latency diskWrite,
+                long flushEveryNanos,
+                long queue) {
+            this(handler, byType, diskWrite, flushEveryNanos, queue, false);
+        }
+
         public Work {
             byType = Collections.unmodifiableSortedMap(new TreeMap<>(byType));
         }
@@ -290,13 +310,32 @@ public record Setup(
     /**
      * A fault with its times.
      *
-     * @param atNanos when it strikes
+     * @param atNanos when it strikes, or from when it waits for its trigger
      * @param forNanos its duration; {@code SimTime.NEVER} for no end
      * @param everyNanos the interval at which it heals and strikes again until then;
      *     {@code SimTime.NEVER} for a single strike
      * @param fault the fault
+     * @param when the event at which it strikes; null to strike at once
+     * @param until the event that ends it before its time is over; null for none
      */
-    public record PlannedFault(long atNanos, long forNanos, long everyNanos, Fault fault) {
+    public record PlannedFault(
+            long atNanos,
+            long forNanos,
+            long everyNanos,
+            Fault fault,
+            @Nullable Trigger when,
+            @Nullable Trigger until) {
+
+        /** A fault at fixed times. */
+        public PlannedFault(long atNanos, long forNanos, long everyNanos, Fault fault) {
+            this(atNanos, forNanos, everyNanos, fault, null, null);
+        }
+
+        /** Whether its beginning or its end depends on the run. */
+        public boolean isTriggered() {
+            return when != null || until != null;
+        }
+
         /** A fault that strikes once. */
         public PlannedFault(long atNanos, long forNanos, Fault fault) {
             this(atNanos, forNanos, SimTime.NEVER, fault);

@@ -62,9 +62,19 @@ public interface Protocol extends EarlierHooks {
         return List.of();
     }
 
+    /** What such a cluster needs in order to serve again after faults; by default a majority of its nodes. */
+    default Liveness liveness(Deployment deployment) {
+        return Liveness.majority(deployment);
+    }
+
     /** Whether clients send it transactions, and nothing else. */
     default boolean transactions() {
         return false;
+    }
+
+    /** Whether nodes save anything. If not, the settings of their disks have no effect. */
+    default boolean usesDisks() {
+        return true;
     }
 
     /** Whether clients have sessions that end with their heartbeats, as in ZooKeeper ({@link SessionMessage}). */

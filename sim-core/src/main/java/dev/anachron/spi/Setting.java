@@ -1,6 +1,9 @@
 package dev.anachron.spi;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A setting of a protocol, a workload or a fault. The loader checks scenarios with it, and the reference lists it.
@@ -10,9 +13,39 @@ import java.util.List;
  * @param fallback the default, written as in YAML; empty if it has none
  * @param choices the admissible words, for {@link Kind#CHOICE} and {@link Kind#NAMES}
  * @param meaning one sentence
+ * @param requirements it has an effect only if all of them are met
  */
 public record Setting(
-        String name, Kind kind, String fallback, List<String> choices, String meaning) {
+        String name,
+        Kind kind,
+        String fallback,
+        List<String> choices,
+        String meaning,
+        List<Requirement> requirements) {
+
+    /** A setting that always applies. */
+    public Setting(String name, Kind kind, String fallback, List<String> choices, String meaning) {
+        this(name, kind, fallback, choices, meaning, List.of());
+    }
+
+    /** This setting for scenarios that meet all these requirements; in others it has no effect. */
+    public Setting needing(Requirement... all) {
+        return new Setting(name, kind, fallback, choices, meaning, List.of(all));
+    }
+
+    /** This list of an enum's names, each of which has an effect only if its requirement is met; null for none. */
+    public <E extends Enum<E>> Setting eachNeeding(
+            E[] names, Function<E, @Nullable Requirement> requirement) {
+        List<Requirement> all = new ArrayList<>();
+        for (E one : names) {
+            Requirement needed = requirement.apply(one);
+            if (needed != null) {
+                all.add(needed.forName(Spelling.of(one)));
+            }
+        }
+        return needing(all.toArray(Requirement[]::new));
+    }
+
     /** The forms a value may take. */
     public enum Kind {
         /** {@code 50ms}. */

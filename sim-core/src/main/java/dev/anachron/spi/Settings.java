@@ -3,6 +3,7 @@ package dev.anachron.spi;
 import dev.anachron.base.Latency;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,11 @@ public final class Settings {
     /** Whether it was given or has a default. */
     public boolean has(String name) {
         return values.containsKey(name);
+    }
+
+    /** Whether both have the same value for a setting, or none. */
+    public boolean agree(Settings other, String name) {
+        return Objects.equals(values.get(name), other.values.get(name));
     }
 
     public long duration(String name) {

@@ -21,17 +21,29 @@ import org.jspecify.annotations.Nullable;
  * @param liars the nodes that were traitors at some time, whose data does not count
  * @param finalState what the nodes of all shards hold together; null if their protocol does not say
  * @param underWay by their ids, the disturbed messages that no receiver has taken up
+ * @param exceptions those that crashed nodes, in the order of time
  */
 public record Aftermath(
         List<Insight> onDisks,
         SortedSet<NodeId> liars,
         @Nullable FinalState finalState,
-        SortedMap<Long, Disturbance> underWay) {
+        SortedMap<Long, Disturbance> underWay,
+        List<NodeException> exceptions) {
     /** For a run without traitors, in which all nodes were up at the end. */
     public static final Aftermath NONE = new Aftermath(List.of(), Collections.emptySortedSet());
 
     public Aftermath {
         onDisks = List.copyOf(onDisks);
+        exceptions = List.copyOf(exceptions);
+    }
+
+    /** Without exceptions. */
+    public Aftermath(
+            List<Insight> onDisks,
+            SortedSet<NodeId> liars,
+            @Nullable FinalState finalState,
+            SortedMap<Long, Disturbance> underWay) {
+        this(onDisks, liars, finalState, underWay, List.of());
     }
 
     /** Without a final state. */
@@ -47,6 +59,7 @@ public record Aftermath(
                         .toList(),
                 liars.stream().filter(concerned).collect(Collectors.toCollection(TreeSet::new)),
                 finalState,
-                underWay);
+                underWay,
+                exceptions.stream().filter(one -> concerned.test(one.node())).toList());
     }
 }

@@ -58,6 +58,11 @@ public interface Events extends Iterable<TraceEvent> {
         return WaitingRequests.longest(this);
     }
 
+    /** These events, or only those that {@link LeaderEvents} picks. */
+    default Events aboutLeaders() {
+        return this;
+    }
+
     /** The time of the last event; 0 if there is none. */
     long endNanos();
 

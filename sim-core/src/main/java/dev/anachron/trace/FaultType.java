@@ -28,6 +28,8 @@ public enum FaultType {
     TRANSFER("hand-over"),
     MEMBERSHIP("addition of a node"),
     REMOVAL("removal of a node"),
+    /** No fault of the scenario: a node has crashed by its own exception. */
+    EXCEPTION("exception"),
     /** A fault that does not say. */
     OTHER("fault");
 

@@ -19,6 +19,7 @@ public final class InsightEvents implements Events {
     private final long sent;
     private final long endNanos;
     private final int longestQueue;
+    private final @Nullable Events aboutLeaders;
     private final Supplier<Events> again;
     private @Nullable Events whole;
 
@@ -29,10 +30,17 @@ public final class InsightEvents implements Events {
      * @param sent the number of messages sent
      * @param endNanos the time of the last event
      * @param longestQueue the most requests that a node had not taken up yet
+     * @param aboutLeaders see {@link #aboutLeaders}; null if they were not picked
      * @param again repeats the run and returns all its events
      */
     public InsightEvents(
-            Events insights, long sent, long endNanos, int longestQueue, Supplier<Events> again) {
+            Events insights,
+            long sent,
+            long endNanos,
+            int longestQueue,
+            @Nullable Events aboutLeaders,
+            Supplier<Events> again) {
+        this.aboutLeaders = aboutLeaders;
         this.insights = insights;
         this.sent = sent;
         this.endNanos = endNanos;
@@ -65,6 +73,11 @@ public final class InsightEvents implements Events {
     @Override
     public int longestQueue() {
         return longestQueue;
+    }
+
+    @Override
+    public Events aboutLeaders() {
+        return aboutLeaders == null ? this : aboutLeaders;
     }
 
     @Override

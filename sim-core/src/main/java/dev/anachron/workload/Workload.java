@@ -3,7 +3,9 @@ package dev.anachron.workload;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.ZnodeRequest;
 import dev.anachron.spi.NodeState;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 
@@ -16,7 +18,8 @@ import java.util.List;
 public interface Workload {
     /** The setting for {@link #untilNanos}. */
     Setting UNTIL = Setting.duration(
-            "until", "", "When the client stops asking, so that replicas can settle.");
+                    "until", "", "When the client stops asking, so that replicas can settle.")
+            .needing(Requirement.withinRun("until"));
 
     /** The value of {@link #UNTIL}. */
     static long until(Settings settings) {
@@ -60,5 +63,13 @@ public interface Workload {
     /** Whether its clients need sessions with the service, which few protocols have. */
     default boolean needsSessions() {
         return false;
+    }
+
+    /** The kinds of changes that it may send. Settings about other kinds have no effect. */
+    default List<Class<? extends Command>> changes() {
+        if (needsSessions()) {
+            return List.of(ZnodeRequest.class);
+        }
+        return transactions() ? List.of(Command.Transaction.class) : List.of(Command.Write.class);
     }
 }

@@ -89,6 +89,8 @@ class ProcessFaultTest {
                         "1.000000s n1 crashed",
                         "1.500000s n1 restarted",
                         "3.000000s n2 crashed",
+                        "3.100000s n3 crashed",
+                        "3.100000s n3 restarted",
                         "3.200000s n2 restarted");
         assertThat(run.faults().get(0).untilNanos()).isEqualTo(SimTime.millis(3200));
     }

@@ -1,13 +1,14 @@
 package dev.anachron.picture.render;
 
-import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.model.Drawing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Figures as PNG files, and all of them as one picture in a grid that is as wide as a slide. Each
+ * Charts as PNG files, and all of them as one picture in a grid that is as wide as a slide. Each
  * figure is painted once, by the first thread that needs it, and the grid gets a reduced copy.
  */
 public final class ContactSheet {
@@ -26,21 +27,21 @@ public final class ContactSheet {
 
     /** A figure with its place in the grid. */
     public final class Slide {
-        private final Figure figure;
+        private final Supplier<Drawing> drawing;
         private final int row;
         private final int column;
         private byte @Nullable [] png;
 
-        private Slide(Figure figure, int row, int column) {
-            this.figure = figure;
+        private Slide(Supplier<Drawing> drawing, int row, int column) {
+            this.drawing = drawing;
             this.row = row;
             this.column = column;
         }
 
-        /** The same as {@link Png#render(Figure)}. */
+        /** The same as {@link Png#render(Drawing)}. */
         public synchronized byte[] png() {
             if (png == null) {
-                int[] pixels = Png.pixels(Png.image(figure, Png.WIDTH, Png.HEIGHT));
+                int[] pixels = Png.pixels(Png.image(drawing.get(), Png.WIDTH));
                 reduce(pixels, grid(), (row * HEIGHT * columns + column) * WIDTH);
                 png = PngFile.bytes(pixels, Png.WIDTH);
             }
@@ -49,10 +50,10 @@ public final class ContactSheet {
     }
 
     /** Adds figures that begin a new row. All must be added before one is painted. */
-    public List<Slide> add(List<Figure> group) {
+    public List<Slide> add(List<Supplier<Drawing>> group) {
         List<Slide> added = new ArrayList<>();
-        for (Figure figure : group) {
-            added.add(new Slide(figure, rows + added.size() / COLUMNS, added.size() % COLUMNS));
+        for (Supplier<Drawing> drawing : group) {
+            added.add(new Slide(drawing, rows + added.size() / COLUMNS, added.size() % COLUMNS));
         }
         rows += (group.size() + COLUMNS - 1) / COLUMNS;
         columns = Math.max(columns, Math.min(COLUMNS, group.size()));

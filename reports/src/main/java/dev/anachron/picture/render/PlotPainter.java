@@ -1,8 +1,14 @@
 package dev.anachron.picture.render;
 
-import dev.anachron.picture.label.Box;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Palette;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Style;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;
@@ -35,26 +41,28 @@ import org.jfree.data.xy.XYSeriesCollection;
  * design units, since the layout has already converted all values.
  */
 final class PlotPainter {
-    static final Color TEXT = new Color(0x22, 0x22, 0x22);
+    static final Color TEXT = new Color(Palette.rgb(Role.MARK));
     private static final Color GRID = new Color(0xE2, 0xE2, 0xE2);
     private static final Color LINE = new Color(0x77, 0x77, 0x77);
     private static final Color BAND = new Color(0x22, 0x22, 0x22, 20);
 
     private final Drawing drawing;
+    private final Mark.Plot content;
     private final XYPlot plot = new XYPlot();
 
-    private PlotPainter(Drawing drawing) {
+    private PlotPainter(Drawing drawing, Mark.Plot content) {
+        this.content = content;
         this.drawing = drawing;
     }
 
-    static void paint(Drawing drawing, Graphics2D graphics) {
-        JFreeChart chart = new PlotPainter(drawing).chart();
-        chart.draw(graphics, new Rectangle2D.Double(0, 0, Drawing.WIDTH, drawing.height()));
+    static void paint(Drawing drawing, Mark.Plot plot, Graphics2D graphics) {
+        JFreeChart chart = new PlotPainter(drawing, plot).chart();
+        chart.draw(graphics, new Rectangle2D.Double(0, 0, drawing.width(), drawing.height()));
     }
 
     private JFreeChart chart() {
         axes();
-        for (Box band : drawing.bands()) {
+        for (Box band : content.bands()) {
             // A band without length is still a line.
             double to = Math.max(band.right(), band.x() + 1);
             IntervalMarker marker = new IntervalMarker(band.x(), to, BAND);
@@ -62,9 +70,9 @@ final class PlotPainter {
             plot.addDomainMarker(marker, Layer.BACKGROUND);
         }
         int index = 0;
-        for (Drawing.Ink ink : drawing.inks()) {
-            plot.setDataset(index, dataset(ink));
-            plot.setRenderer(index, renderer(ink));
+        for (Mark.Simple mark : content.marks()) {
+            plot.setDataset(index, dataset(mark));
+            plot.setRenderer(index, renderer(mark));
             index++;
         }
         plot.setDatasetRenderingOrder(DatasetRenderingOrder.FORWARD);
@@ -78,11 +86,11 @@ final class PlotPainter {
 
     /** Sets the axes so that the data area is exactly where the layout put the plot. */
     private void axes() {
-        Box box = drawing.plot();
-        Axis x = new Axis(drawing.xTicks(), TextAnchor.TOP_CENTER);
+        Box box = content.area();
+        Axis x = new Axis(content.xTicks(), TextAnchor.TOP_CENTER);
         x.setRange(box.x(), box.right());
-        x.setAxisLineVisible(!drawing.xTicks().isEmpty() || !drawing.yTicks().isEmpty());
-        Axis y = new Axis(drawing.yTicks(), TextAnchor.CENTER_RIGHT);
+        x.setAxisLineVisible(!content.xTicks().isEmpty() || !content.yTicks().isEmpty());
+        Axis y = new Axis(content.yTicks(), TextAnchor.CENTER_RIGHT);
         y.setRange(box.y(), box.bottom());
         y.setInverted(true);
         y.setAxisLineVisible(false);
@@ -95,7 +103,7 @@ final class PlotPainter {
         plot.setFixedDomainAxisSpace(aboveAndBelow);
         AxisSpace besides = new AxisSpace();
         besides.setLeft(box.x());
-        besides.setRight(Drawing.WIDTH - box.right());
+        besides.setRight(drawing.width() - box.right());
         plot.setFixedRangeAxisSpace(besides);
         plot.setInsets(RectangleInsets.ZERO_INSETS);
         plot.setAxisOffset(RectangleInsets.ZERO_INSETS);
@@ -107,8 +115,8 @@ final class PlotPainter {
         plot.setRangeGridlineStroke(new BasicStroke(1));
     }
 
-    private static XYDataset dataset(Drawing.Ink ink) {
-        if (ink instanceof Drawing.Boxes boxes) {
+    private static XYDataset dataset(Mark.Simple mark) {
+        if (mark instanceof Mark.Boxes boxes) {
             XYIntervalSeries series = new XYIntervalSeries("", false, true);
             for (Box box : boxes.boxes()) {
                 series.add(box.x(), box.x(), box.right(), box.y(), box.y(), box.bottom());
@@ -118,81 +126,64 @@ final class PlotPainter {
             return intervals;
         }
         XYSeries series = new XYSeries("", false, true);
-        places(ink).forEach(at -> series.add(at.x(), at.y(), false));
+        if (mark instanceof Mark.Lines lines) {
+            for (Segment line : lines.lines()) {
+                series.add(line.x(), line.y(), false);
+                series.add(line.endX(), line.endY(), false);
+                series.add(line.endX(), Double.NaN, false); // interrupts the line
+            }
+        } else {
+            List<Position> places = mark instanceof Mark.Dots dots
+                    ? dots.places()
+                    : ((Mark.Polyline) mark).places();
+            places.forEach(at -> series.add(at.x(), at.y(), false));
+        }
         return new XYSeriesCollection(series);
     }
 
-    private static List<Drawing.At> places(Drawing.Ink ink) {
-        if (ink instanceof Drawing.Lead lead) {
-            return List.of(lead.from(), lead.to());
-        }
-        return ink instanceof Drawing.Dots dots ? dots.places() : ((Drawing.Stroke) ink).places();
-    }
-
-    private static XYItemRenderer renderer(Drawing.Ink ink) {
-        if (ink instanceof Drawing.Boxes boxes) {
-            XYBarRenderer bars = new XYBarRenderer();
-            bars.setUseYInterval(true);
-            bars.setBarPainter(new StandardXYBarPainter());
-            bars.setShadowVisible(false);
-            bars.setDrawBarOutline(false);
-            bars.setSeriesPaint(0, boxes.pale() ? pale(ink.role()) : colour(ink.role(), 255));
-            return bars;
-        } else if (ink instanceof Drawing.Dots dots) {
-            return dots(dots);
-        }
-        XYLineAndShapeRenderer line = new XYLineAndShapeRenderer(true, false);
-        line.setDrawSeriesLineAsPath(true);
-        line.setSeriesStroke(
-                0,
-                ink instanceof Drawing.Stroke stroke
-                        ? stroke(stroke.dashed())
-                        : new BasicStroke((float) Drawing.Lead.WIDTH));
-        line.setSeriesPaint(0, colour(ink.role(), 255));
-        return line;
-    }
-
-    /** Joins are bevelled. Round ones differ by a shade in single pixels between JDK 17 and 25. */
-    static BasicStroke stroke(boolean dashed) {
-        float[] dashes = dashed ? new float[] {Drawing.Stroke.DASH, Drawing.Stroke.GAP} : null;
-        return new BasicStroke(2.5f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL, 10, dashes, 0);
-    }
-
-    private static XYItemRenderer dots(Drawing.Dots dots) {
-        boolean open = dots.shape().open();
-        XYLineAndShapeRenderer renderer = new XYLineAndShapeRenderer(false, true);
-        renderer.setSeriesShape(0, Dot.of(dots.shape(), dots.size()));
-        renderer.setSeriesPaint(0, colour(dots.role(), (int) (255 * dots.opacity())));
-        renderer.setSeriesShapesFilled(0, !open);
-        renderer.setDrawOutlines(open);
-        renderer.setSeriesOutlineStroke(0, new BasicStroke(2));
+    private static XYItemRenderer renderer(Mark.Simple mark) {
+        Style.Paint paint = MarkPainter.paintOf(mark.style());
+        XYItemRenderer renderer = mark instanceof Mark.Boxes
+                ? bars()
+                : mark instanceof Mark.Dots dots ? dots(dots, paint.pen()) : line(paint.pen());
+        renderer.setSeriesPaint(0, MarkPainter.colour(paint));
         return renderer;
     }
 
-    static Color colour(Role role, int alpha) {
-        int rgb = Palette.rgb(role);
-        return new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF, alpha);
+    private static XYItemRenderer bars() {
+        XYBarRenderer bars = new XYBarRenderer();
+        bars.setUseYInterval(true);
+        bars.setBarPainter(new StandardXYBarPainter());
+        bars.setShadowVisible(false);
+        bars.setDrawBarOutline(false);
+        return bars;
     }
 
-    /** The colour on white paper, but opaque. */
-    static Color pale(Role role) {
-        Color full = colour(role, 255);
-        return new Color(paled(full.getRed()), paled(full.getGreen()), paled(full.getBlue()));
+    private static XYItemRenderer line(Pen pen) {
+        XYLineAndShapeRenderer line = new XYLineAndShapeRenderer(true, false);
+        line.setDrawSeriesLineAsPath(true);
+        line.setSeriesStroke(0, MarkPainter.stroke(pen));
+        return line;
     }
 
-    private static int paled(int part) {
-        return (int) Math.round(255 - (255 - part) * Drawing.Boxes.PALENESS);
+    private static XYItemRenderer dots(Mark.Dots dots, Pen pen) {
+        XYLineAndShapeRenderer renderer = new XYLineAndShapeRenderer(false, true);
+        renderer.setSeriesShape(0, MarkPainter.dot(dots.shape(), dots.size()));
+        renderer.setSeriesShapesFilled(0, pen.fills());
+        renderer.setDrawOutlines(!pen.fills());
+        renderer.setSeriesOutlineStroke(0, MarkPainter.stroke(pen));
+        return renderer;
     }
 
     /** An axis with the ticks of the layout. */
     private static final class Axis extends NumberAxis {
-        private final List<Drawing.Tick> ticks;
+        private final List<Mark.Plot.Tick> ticks;
         private final TextAnchor anchor;
 
-        Axis(List<Drawing.Tick> ticks, TextAnchor anchor) {
+        Axis(List<Mark.Plot.Tick> ticks, TextAnchor anchor) {
             this.ticks = ticks;
             this.anchor = anchor;
-            setTickLabelFont(Fonts.of(Drawing.TICK_SIZE, false));
+            setTickLabelFont(Fonts.of(Mark.Plot.TICK.size(), false));
             setTickLabelPaint(TEXT);
             setTickLabelInsets(new RectangleInsets(4, 4, 4, 7));
             setTickMarkPaint(LINE);

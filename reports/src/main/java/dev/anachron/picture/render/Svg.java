@@ -1,31 +1,35 @@
 package dev.anachron.picture.render;
 
 import dev.anachron.base.Digits;
-import dev.anachron.picture.label.Box;
-import dev.anachron.picture.model.Axis;
-import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Mark.Plot;
 import dev.anachron.picture.model.Palette;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.model.Series.Shape;
-import dev.anachron.picture.render.Drawing.At;
-import dev.anachron.picture.render.Drawing.Text;
-import dev.anachron.picture.render.Drawing.Tick;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Style;
+import dev.anachron.picture.model.Text;
 
+import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Writes figures as SVG for a page. Texts use the font of the page; texts, grid and bands use its
- * text colour, so they follow a dark mode. Each series has the class {@code role-…}, by which a
- * style sheet can change its colour.
- */
+/** Writes drawings as SVG. Colours follow the page, and so its dark mode; without a page they are those of PNG. */
 public final class Svg {
-    private static final double HEIGHT = 540;
-
     private final StringBuilder out = new StringBuilder();
-    private final Drawing drawing;
+    private final String id;
 
-    private Svg(Drawing drawing) {
-        this.drawing = drawing;
+    private Svg(String id) {
+        this.id = escaped(id);
+    }
+
+    /** An {@code svg} element of a drawing without title and plot, which needs no ids. */
+    public static String render(Drawing drawing) {
+        return render(drawing, "");
     }
 
     /**
@@ -33,199 +37,214 @@ public final class Svg {
      *
      * @param idPrefix makes the ids inside it unique in the page
      */
-    public static String render(Figure figure, String idPrefix) {
-        return new Svg(Layout.of(figure, HEIGHT)).element(figure, escaped(idPrefix));
+    public static String render(Drawing drawing, String idPrefix) {
+        Svg svg = new Svg(idPrefix);
+        svg.open(drawing);
+        drawing.marks().forEach(svg::mark);
+        drawing.texts().forEach(svg::text);
+        return svg.out.append("</svg>").toString();
     }
 
-    private String element(Figure figure, String id) {
-        out.append("<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"figure\" viewBox=\"0 0 ")
-                .append(number(Drawing.WIDTH) + " " + number(drawing.height()))
-                .append("\" role=\"img\" aria-labelledby=\"" + id + "-title " + id + "-desc\"")
-                .append(time(figure.x()))
-                .append(" font-family=\"system-ui, sans-serif\" fill=\"currentColor\">\n");
-        line("<title id=\"" + id + "-title\">" + escaped(figure.title()) + "</title>");
-        line("<desc id=\"" + id + "-desc\">" + escaped(figure.alt()) + "</desc>");
-        Box plot = drawing.plot();
-        line("<clipPath id=\"" + id + "-plot\"><rect " + rect(plot) + "/></clipPath>");
-        background(plot);
-        ticks(plot);
-        line("<g clip-path=\"url(#" + id + "-plot)\">");
-        drawing.inks().forEach(this::ink);
-        line("</g>");
-        drawing.keys().forEach(this::ink);
-        drawing.texts().forEach(this::text);
-        return out.append("</svg>\n").toString();
-    }
-
-    /**
-     * The area with true time, so that scripts can mark a moment: left, right, top, bottom, from,
-     * to.
-     */
-    private String time(Axis axis) {
-        if (!(axis instanceof Axis.Numbers numbers && axis.isTime())) {
-            return "";
+    private void open(Drawing drawing) {
+        out.append("<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\"");
+        attribute("class", drawing.classes().names());
+        attribute(
+                "viewBox",
+                "0 0 " + SvgPath.number(drawing.width()) + " " + SvgPath.number(drawing.height()));
+        if (!drawing.omitted().isEmpty()) {
+            attribute("data-omitted", escaped(String.join("; ", drawing.omitted())));
         }
-        Box plot = drawing.plot();
-        return " data-time=\"" + number(plot.x()) + " " + number(plot.x() + plot.width()) + " "
-                + number(plot.y()) + " " + number(plot.bottom()) + " "
-                + Digits.plain(numbers.from(), 6) + " " + Digits.plain(numbers.to(), 6) + "\"";
-    }
-
-    private void background(Box plot) {
-        for (Box band : drawing.bands()) {
-            line("<rect " + rect(band) + " fill-opacity=\".08\"/>");
+        for (Mark mark : drawing.marks()) {
+            if (mark instanceof Plot plot && plot.time() != null) {
+                time(plot.area(), plot.time());
+            }
         }
-        StringBuilder grid = new StringBuilder();
-        for (Tick tick : drawing.yTicks()) {
-            grid.append(
-                    "M" + number(plot.x()) + " " + number(tick.at()) + "h" + number(plot.width()));
-        }
-        line("<path d=\"" + grid + "\" stroke=\"currentColor\" stroke-opacity=\".13\"/>");
-        StringBuilder rules = new StringBuilder();
-        for (Box rule : drawing.rules()) {
-            rules.append(
-                    "M" + number(rule.x()) + " " + number(rule.y()) + "v" + number(rule.height()));
-        }
-        line("<path d=\"" + rules + "\" stroke=\"currentColor\" stroke-opacity=\".45\""
-                + " stroke-dasharray=\"3 3\"/>");
-    }
-
-    private void ticks(Box plot) {
-        if (drawing.xTicks().isEmpty() && drawing.yTicks().isEmpty()) {
+        if (drawing.title().isEmpty()) {
+            attribute("aria-label", escaped(drawing.description()));
+            out.append('>');
             return;
         }
-        StringBuilder path = new StringBuilder(
-                "M" + number(plot.x()) + " " + number(plot.bottom()) + "h" + number(plot.width()));
-        for (Tick tick : drawing.xTicks()) {
-            path.append("M" + number(tick.at()) + " " + number(plot.bottom()) + "v5");
-        }
-        line("<path d=\"" + path + "\" stroke=\"currentColor\" stroke-opacity=\".6\"/>");
-        line("<g font-size=\"" + number(Drawing.TICK_SIZE) + "\">");
-        for (Tick tick : drawing.xTicks()) {
-            words(new At(tick.at(), plot.bottom() + 20), "middle", "", tick.label());
-        }
-        for (Tick tick : drawing.yTicks()) {
-            words(new At(plot.x() - 9, tick.at() + 5), "end", "", tick.label());
-        }
-        line("</g>");
+        attribute("aria-labelledby", id + "-title " + id + "-desc");
+        out.append(" font-family=\"system-ui, sans-serif\" fill=\"currentColor\">");
+        out.append("<title id=\"" + id + "-title\">" + escaped(drawing.title()) + "</title>");
+        out.append("<desc id=\"" + id + "-desc\">" + escaped(drawing.description()) + "</desc>");
     }
 
-    private void ink(Drawing.Ink ink) {
-        String colour = Palette.css(ink.role());
-        String role = " class=\"role-" + ink.role().text() + "\"";
-        if (ink instanceof Drawing.Stroke stroke) {
-            line("<path" + role + " d=\"" + path(stroke.places()) + "\" fill=\"none\" stroke=\""
-                    + colour + "\" stroke-width=\"2.5\" stroke-linejoin=\"round\"" + dashes(stroke)
-                    + "/>");
-        } else if (ink instanceof Drawing.Lead lead) {
-            line("<path" + role + " d=\"" + path(List.of(lead.from(), lead.to()))
-                    + "\" stroke=\"" + colour + "\" stroke-width=\"" + number(Drawing.Lead.WIDTH)
-                    + "\"/>");
-        } else if (ink instanceof Drawing.Boxes boxes) {
-            if (boxes.pale()) { // marks behind them are hidden
-                line("<g fill=\"var(--paper, #fff)\">");
-                boxes.boxes().forEach(box -> line("<rect " + rect(box) + "/>"));
-                line("</g>");
-            }
-            String paleness =
-                    boxes.pale() ? " fill-opacity=\"" + number(Drawing.Boxes.PALENESS) + "\"" : "";
-            line("<g" + role + " fill=\"" + colour + "\"" + paleness + ">");
-            boxes.boxes().forEach(box -> line("<rect " + rect(box) + "/>"));
-            line("</g>");
-        } else if (ink instanceof Drawing.Dots dots && dots.shape().open()) {
-            line("<path" + role + " d=\"" + dots(dots) + "\" fill=\"none\" stroke=\"" + colour
-                    + "\" stroke-width=\"2\"/>");
-        } else if (ink instanceof Drawing.Dots dots) {
-            line("<path" + role + " d=\"" + dots(dots) + "\" fill=\"" + colour
-                    + "\" fill-opacity=\"" + number(dots.opacity()) + "\"/>");
+    /** For scripts that mark a moment: left, right, top, bottom, from, to. */
+    private void time(Box area, Plot.Seconds time) {
+        StringBuilder numbers = new StringBuilder();
+        for (double number : new double[] {
+            area.x(), area.right(), area.y(), area.bottom(), time.from(), time.to()
+        }) {
+            numbers.append(' ').append(Digits.plain(number, 6));
+        }
+        attribute("data-time", numbers.substring(1));
+    }
+
+    private void mark(Mark mark) {
+        if (mark instanceof Plot plot) {
+            plot(plot);
+        } else if (mark instanceof Mark.Titled titled) {
+            simple(titled.mark(), titled.title(), titled.operation());
+        } else {
+            simple((Mark.Simple) mark, "", -1);
         }
     }
 
-    private static String dashes(Drawing.Stroke stroke) {
-        return stroke.dashed()
-                ? " stroke-dasharray=\"" + Drawing.Stroke.DASH + " " + Drawing.Stroke.GAP + "\""
-                : "";
-    }
-
-    private static String path(List<At> places) {
-        StringBuilder path = new StringBuilder();
-        for (At at : places) {
-            path.append(path.length() == 0 ? 'M' : 'L')
-                    .append(number(at.x()) + " " + number(at.y()));
+    private void simple(Mark.Simple mark, String title, int operation) {
+        if (mark instanceof Mark.Boxes boxes
+                && boxes.boxes().size() == 1
+                && mark.style() instanceof Style.Classes) {
+            out.append("<rect");
+            style(mark.style());
+            box(boxes.boxes().get(0));
+            close("rect", title);
+            return;
         }
-        return path.toString();
-    }
-
-    /** All dots of a series as one path, which is small and fast even with thousands of them. */
-    private static String dots(Drawing.Dots dots) {
-        String outline = outline(dots.shape(), dots.size());
-        StringBuilder path = new StringBuilder();
-        for (At at : dots.places()) {
-            path.append("M" + number(at.x()) + " " + number(at.y()) + outline);
+        String data = SvgPath.of(mark);
+        if (data.isEmpty()) {
+            return;
         }
-        return path.toString();
+        if (mark.style() instanceof Style.Paint paint && paint.pen() == Pen.PALE) {
+            out.append("<path fill=\"var(--paper, #fff)\" d=\"" + data + "\"/>");
+        }
+        out.append("<path");
+        style(mark.style());
+        if (operation >= 0) {
+            attribute("data-op", Integer.toString(operation));
+        }
+        attribute("d", data);
+        close("path", title);
     }
 
-    /**
-     * The outline from the middle of the dot, with the same shapes and sizes as {@link Dot} has for
-     * PNG.
-     */
-    private static String outline(Shape shape, double size) {
-        String half = number(size / 2);
-        String whole = number(size);
-        return switch (shape) {
-            case CIRCLE ->
-                "m-" + half + " 0a" + half + " " + half + " 0 1 0 " + whole + " 0a" + half + " "
-                        + half + " 0 1 0 -" + whole + " 0z";
-            case SQUARE ->
-                "m-" + half + " -" + half + "h" + whole + "v" + whole + "h-" + whole + "z";
-            case TRIANGLE -> "m0 -" + half + "l" + half + " " + whole + "h-" + whole + "z";
-            case DIAMOND, HOLLOW_DIAMOND ->
-                "m0 -" + half + "l" + half + " " + half + "l-" + half + " " + half + "l-" + half
-                        + " -" + half + "z";
-            case CROSS ->
-                "m-" + half + " -" + half + "l" + whole + " " + whole + "m-" + whole + " 0l" + whole
-                        + " -" + whole;
-        };
+    private void close(String element, String title) {
+        out.append(
+                title.isEmpty()
+                        ? "/>"
+                        : "><title>" + escaped(title) + "</title></" + element + ">");
+    }
+
+    private void style(Style style) {
+        if (style instanceof Style.Paint paint) {
+            paint(paint.role(), paint.pen());
+        } else {
+            attribute("class", ((Style.Classes) style).names());
+        }
+    }
+
+    private void paint(Role role, Pen pen) {
+        attribute("class", "role-" + role.text());
+        attribute("fill", pen.fills() ? Palette.css(role) : "none");
+        if (pen.strength() < 1) {
+            attribute("fill-opacity", Digits.plain(pen.strength(), 2));
+        }
+        if (!pen.fills()) {
+            attribute("stroke", Palette.css(role));
+            attribute("stroke-width", pen.width());
+            attribute("stroke-linejoin", "round");
+        }
+        if (pen.dash() > 0) {
+            attribute("stroke-dasharray", pen.dash() + " " + pen.gap());
+        }
+    }
+
+    private void plot(Plot plot) {
+        Box area = plot.area();
+        out.append("<clipPath id=\"" + id + "-plot\"><rect");
+        box(area);
+        out.append("/></clipPath>");
+        for (Box band : plot.bands()) {
+            out.append("<rect fill-opacity=\".08\"");
+            box(band);
+            out.append("/>");
+        }
+        if (!plot.xTicks().isEmpty() || !plot.yTicks().isEmpty()) {
+            axes(plot, area);
+        }
+        out.append("<g clip-path=\"url(#" + id + "-plot)\">");
+        plot.marks().forEach(this::mark);
+        out.append("</g>");
+    }
+
+    private void axes(Plot plot, Box area) {
+        List<Segment> grid = new ArrayList<>();
+        List<Segment> axis =
+                new ArrayList<>(List.of(Segment.level(area.x(), area.right(), area.bottom())));
+        for (Plot.Tick tick : plot.xTicks()) {
+            axis.add(new Segment(tick.at(), area.bottom(), tick.at(), area.bottom() + 5));
+            text(new Text(
+                    tick.label(),
+                    new Position(tick.at(), area.bottom() + 20),
+                    Anchor.MIDDLE,
+                    Plot.TICK));
+        }
+        for (Plot.Tick tick : plot.yTicks()) {
+            grid.add(Segment.level(area.x(), area.right(), tick.at()));
+            text(new Text(
+                    tick.label(),
+                    new Position(area.x() - 9, tick.at() + 5),
+                    Anchor.END,
+                    Plot.TICK));
+        }
+        out.append("<path stroke=\"currentColor\" stroke-opacity=\".13\" d=\"" + SvgPath.of(grid)
+                + "\"/>");
+        out.append("<path stroke=\"currentColor\" stroke-opacity=\".6\" d=\"" + SvgPath.of(axis)
+                + "\"/>");
     }
 
     private void text(Text text) {
-        Role role = text.look().role();
-        String look = " font-size=\"" + number(text.look().size()) + "\""
-                + (text.look().bold() ? " font-weight=\"bold\"" : "")
-                + (role == null ? "" : " fill=\"" + Palette.css(role) + "\"")
-                + (text.look().muted() ? " fill-opacity=\".7\"" : "");
-        String anchor = switch (text.anchor()) {
-            case START -> "start";
-            case MIDDLE -> "middle";
-            case END -> "end";
-        };
-        words(text.at(), anchor, look, text.words());
+        out.append("<text");
+        lettering(text.lettering());
+        if (text.anchor() != Anchor.START) {
+            attribute("text-anchor", text.anchor() == Anchor.END ? "end" : "middle");
+        }
+        attribute("x", text.at().x());
+        attribute("y", text.at().y());
+        out.append('>').append(escaped(text.words()));
+        if (!text.rest().words().isEmpty()) {
+            out.append("<tspan");
+            lettering(text.rest().lettering());
+            attribute("dx", Text.Rest.GAP);
+            out.append('>').append(escaped(text.rest().words())).append("</tspan>");
+        }
+        out.append("</text>");
     }
 
-    private void words(At at, String anchor, String look, String words) {
-        line("<text x=\"" + number(at.x()) + "\" y=\"" + number(at.y()) + "\""
-                + (anchor.equals("start") ? "" : " text-anchor=\"" + anchor + "\"") + look + ">"
-                + escaped(words) + "</text>");
+    private void lettering(Lettering lettering) {
+        if (!(lettering.style() instanceof Style.Paint paint)) {
+            style(lettering.style());
+            return;
+        }
+        // Rounding up could make a text wider than its place.
+        attribute("font-size", Math.floor(lettering.size() * 10) / 10);
+        if (lettering.bold()) {
+            attribute("font-weight", "bold");
+        }
+        if (paint.role() != Role.MARK) {
+            attribute("fill", Palette.css(paint.role()));
+        }
     }
 
-    private void line(String line) {
-        out.append(line).append('\n');
+    private void box(Box box) {
+        attribute("x", box.x());
+        attribute("y", box.y());
+        attribute("width", box.width());
+        attribute("height", box.height());
     }
 
-    private static String rect(Box box) {
-        return "x=\"" + number(box.x()) + "\" y=\"" + number(box.y()) + "\" width=\""
-                + number(box.width()) + "\" height=\"" + number(box.height()) + "\"";
+    private void attribute(String name, double value) {
+        attribute(name, SvgPath.number(value));
     }
 
-    private static String number(double value) {
-        return Digits.plain(value, 2);
+    private void attribute(String name, String value) {
+        out.append(' ').append(name).append("=\"").append(value).append('"');
     }
 
-    private static String escaped(String words) {
-        return words.replace("&", "&amp;")
+    private static String escaped(String text) {
+        return text.replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
-                .replace("\"", "&quot;");
+                .replace("\"", "&quot;")
+                .replace("'", "&#39;");
     }
 }

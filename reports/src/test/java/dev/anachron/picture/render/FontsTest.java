@@ -2,9 +2,9 @@ package dev.anachron.picture.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.picture.model.Axis;
-import dev.anachron.picture.model.Figure;
-import dev.anachron.picture.model.Scale;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Scale;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,7 +21,7 @@ class FontsTest {
     void ticksWaitForAThreadThatMeasures() throws Exception {
         Figure figure = new Figure(
                 new Figure.Heading("t", "", "", ""), UNIT, UNIT, List.of(), List.of(), List.of());
-        Thread drawing = new Thread(() -> Png.render(figure, 480, 270));
+        Thread drawing = new Thread(() -> Png.render(figure.drawing(), 480));
         String waitsIn = "";
         synchronized (Fonts.MEASURED) {
             drawing.start();

@@ -1,20 +1,20 @@
 package dev.anachron.picture.render;
 
-import dev.anachron.picture.chart.Chart;
-import dev.anachron.picture.chart.Charts;
-import dev.anachron.picture.chart.Comparison;
-import dev.anachron.picture.chart.Comparisons;
-import dev.anachron.picture.chart.SampleElections;
-import dev.anachron.picture.chart.SampleMessages;
-import dev.anachron.picture.chart.SampleRuns;
-import dev.anachron.picture.chart.clock.ClockErrorChart;
-import dev.anachron.picture.chart.clock.LeasesChart;
-import dev.anachron.picture.chart.cluster.ClusterChart;
-import dev.anachron.picture.chart.elections.ElectionsChart;
-import dev.anachron.picture.chart.map.ConsistencyMapChart;
-import dev.anachron.picture.chart.staleness.SampleStaleness;
-import dev.anachron.picture.chart.state.StateChart;
-import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.Charts;
+import dev.anachron.picture.view.chart.Comparison;
+import dev.anachron.picture.view.chart.Comparisons;
+import dev.anachron.picture.view.chart.SampleElections;
+import dev.anachron.picture.view.chart.SampleMessages;
+import dev.anachron.picture.view.chart.SampleRuns;
+import dev.anachron.picture.view.chart.clock.ClockErrorChart;
+import dev.anachron.picture.view.chart.clock.LeasesChart;
+import dev.anachron.picture.view.chart.cluster.ClusterChart;
+import dev.anachron.picture.view.chart.elections.ElectionsChart;
+import dev.anachron.picture.view.chart.map.ConsistencyMapChart;
+import dev.anachron.picture.view.chart.staleness.SampleStaleness;
+import dev.anachron.picture.view.chart.state.StateChart;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,11 +37,11 @@ public final class Gallery {
                 + "grid-template-columns:1fr 1fr}"
                 + ".dark{background:#16181d;color:#ddd}</style>");
         for (Map.Entry<String, Figure> figure : figures().entrySet()) {
-            byte[] png = Png.render(figure.getValue());
+            byte[] png = Png.render(figure.getValue().drawing());
             Files.write(folder.resolve(figure.getKey() + ".png"), png);
             String dark = figure.getKey().startsWith("empty") ? "dark" : "light";
             page.append("<div class=" + dark + ">")
-                    .append(Svg.render(figure.getValue(), figure.getKey()))
+                    .append(Svg.render(figure.getValue().drawing(), figure.getKey()))
                     .append("</div>");
         }
         Files.writeString(folder.resolve("index.html"), page);

@@ -2,10 +2,10 @@ package dev.anachron.picture.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.picture.chart.Charts;
-import dev.anachron.picture.chart.SampleRuns;
-import dev.anachron.picture.chart.staleness.SampleStaleness;
-import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.view.chart.Charts;
+import dev.anachron.picture.view.chart.SampleRuns;
+import dev.anachron.picture.view.chart.staleness.SampleStaleness;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -49,7 +49,7 @@ class PngTest {
         Map<String, Figure> figures = Gallery.figures();
         List<byte[]> alone = small(figures);
         List<byte[]> together = figures.values().parallelStream()
-                .map(figure -> Png.render(figure, 480, 270))
+                .map(figure -> Png.render(figure.drawing(), 480))
                 .toList();
         for (int i = 0; i < alone.size(); i++) {
             assertThat(together.get(i)).isEqualTo(alone.get(i));
@@ -58,13 +58,13 @@ class PngTest {
 
     private static List<byte[]> small(Map<String, Figure> figures) {
         return figures.values().stream()
-                .map(figure -> Png.render(figure, 480, 270))
+                .map(figure -> Png.render(figure.drawing(), 480))
                 .toList();
     }
 
     @Test
     void othersReadWhatWeWrite() throws IOException {
-        byte[] png = Png.render(SampleStaleness.small());
+        byte[] png = Png.render(SampleStaleness.small().drawing());
         BufferedImage image = ImageIO.read(new ByteArrayInputStream(png));
         assertThat(image.getWidth()).isEqualTo(1920);
         assertThat(image.getHeight()).isEqualTo(1080);
@@ -79,13 +79,14 @@ class PngTest {
     void theContactSheetShowsEachSlideAtAQuarterOfItsSize() throws IOException {
         Figure figure = SampleStaleness.busy();
         ContactSheet sheet = new ContactSheet();
-        sheet.add(List.of(SampleStaleness.small()));
-        ContactSheet.Slide slide =
-                sheet.add(List.of(SampleStaleness.small(), figure)).get(1);
+        sheet.add(List.of(SampleStaleness.small()::drawing));
+        ContactSheet.Slide slide = sheet.add(
+                        List.of(SampleStaleness.small()::drawing, figure::drawing))
+                .get(1);
         BufferedImage grid = ImageIO.read(new ByteArrayInputStream(sheet.png()));
-        assertThat(slide.png()).isEqualTo(Png.render(figure));
+        assertThat(slide.png()).isEqualTo(Png.render(figure.drawing()));
         assertThat(grid.getRGB(700, 100)).as("an empty cell").isEqualTo(0xFFFFFFFF);
-        int[] large = Png.pixels(Png.image(figure, 1920, 1080));
+        int[] large = Png.pixels(Png.image(figure.drawing(), 1920));
         int[] blues = new int[480 * 270];
         for (int at = 0; at < large.length; at++) {
             blues[at / 1920 / 4 * 480 + at % 1920 / 4] += large[at] & 0xFF;
@@ -97,7 +98,7 @@ class PngTest {
 
     @Test
     void aFileHoldsThePictureAndNothingElse() {
-        byte[] png = Png.render(Charts.ALL.get(0).draw(SampleRuns.empty()), 480, 270);
+        byte[] png = Png.render(Charts.ALL.get(0).draw(SampleRuns.empty()).drawing(), 480);
         assertThat(chunks(png)).containsExactly("IHDR", "IDAT", "IEND");
     }
 

@@ -2,10 +2,10 @@ package dev.anachron.picture.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.picture.chart.staleness.SampleStaleness;
-import dev.anachron.picture.model.Axis;
-import dev.anachron.picture.model.Figure;
-import dev.anachron.picture.model.Scale;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Scale;
+import dev.anachron.picture.view.chart.staleness.SampleStaleness;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,7 +26,7 @@ class SvgTest {
     @Test
     void everyChartIsWellFormedAndDescribed() throws Exception {
         for (Figure figure : Gallery.figures().values()) {
-            Element svg = parsed(Svg.render(figure, "a"));
+            Element svg = parsed(Svg.render(figure.drawing(), "a"));
             assertThat(svg.getAttribute("role")).isEqualTo("img");
             assertThat(svg.getElementsByTagName("title").item(0).getTextContent())
                     .isEqualTo(figure.title());
@@ -37,7 +37,7 @@ class SvgTest {
 
     @Test
     void idsAreUniqueInThePageAndReferencesFindThem() {
-        String svg = Svg.render(SampleStaleness.small(), "base-staleness");
+        String svg = Svg.render(SampleStaleness.small().drawing(), "base-staleness");
         List<String> ids = Pattern.compile(" id=\"([^\"]*)\"")
                 .matcher(svg)
                 .results()
@@ -64,14 +64,22 @@ class SvgTest {
                 List.of(),
                 List.of(new Figure.Band(0, 1, "</svg>")),
                 List.of());
-        Element svg = parsed(Svg.render(figure, "a"));
+        Element svg = parsed(Svg.render(figure.drawing(), "a"));
         assertThat(svg.getTextContent())
                 .contains("<script>", "a & b", "<x> (\"&\")", "]]>", "</svg>");
     }
 
     @Test
     void wordsAndGridTakeThePagesColour() {
-        String svg = Svg.render(SampleStaleness.small(), "a");
+        String svg = Svg.render(SampleStaleness.small().drawing(), "a");
         assertThat(svg).contains("fill=\"currentColor\"").doesNotContain("#000", "black", "white");
+    }
+
+    @Test
+    void coordinatesAreShort() {
+        assertThat(SvgPath.number(12.345)).isEqualTo("12.3");
+        assertThat(SvgPath.number(12.04)).isEqualTo("12");
+        assertThat(SvgPath.number(-0.5)).isEqualTo("-0.5");
+        assertThat(SvgPath.number(-0.01)).isEqualTo("0");
     }
 }

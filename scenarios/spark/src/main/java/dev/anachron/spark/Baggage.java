@@ -1,24 +1,28 @@
 package dev.anachron.spark;
 
-import dev.anachron.run.sweep.SweepJob;
-import dev.anachron.run.sweep.Trials;
+import dev.anachron.run.sweep.Tasks;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /** What an executor is sent once, and reads once. */
-final class Baggage implements Serializable {
-    private static final long serialVersionUID = 1L;
+final class Baggage<T, R> implements Serializable {
 
-    private final SweepJob errand;
-    private transient @Nullable Trials trials;
+    private static final long serialVersionUID = 2L;
 
-    Baggage(SweepJob errand) {
+    private final Tasks.Errand<T, R> errand;
+    private final OwnFiles own;
+    private transient @Nullable Tasks<T, R> work;
+
+    Baggage(Tasks.Errand<T, R> errand, OwnFiles own) {
         this.errand = errand;
+        this.own = own;
     }
 
-    synchronized Trials trials() {
-        Trials read = trials == null ? Trials.of(errand) : trials;
-        trials = read;
-        return read;
+    synchronized Tasks<T, R> work() {
+        if (work == null) {
+            own.load();
+            work = errand.open();
+        }
+        return work;
     }
 }

@@ -2,9 +2,6 @@ package dev.anachron.spark;
 
 import dev.anachron.run.sweep.Engine.Crew;
 import dev.anachron.run.sweep.EngineException;
-import dev.anachron.run.sweep.SweepJob;
-import dev.anachron.run.sweep.Task;
-import dev.anachron.sweep.RunLine.Ending;
 import java.util.List;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
@@ -15,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * driver as they are wanted, and never all at once. A Spark task that fails, or whose machine does, is tried
  * again by Spark; its job has one result nevertheless.
  */
-final class Executors implements Crew {
+final class Executors<T, R> implements Crew<T, R> {
     /** Enough for an executor to have the next batch at hand when it has done one. */
     private static final int BATCHES_A_CORE = 2;
 
@@ -26,12 +23,12 @@ final class Executors implements Crew {
     private static final int BATCHES_A_JOB = 4;
 
     private final JavaSparkContext spark;
-    private final Broadcast<Baggage> baggage;
+    private final Broadcast<Baggage<T, R>> baggage;
     private final int jobs;
 
-    Executors(JavaSparkContext spark, SweepJob errand, @Nullable Integer jobs) {
+    Executors(JavaSparkContext spark, Baggage<T, R> baggage, @Nullable Integer jobs) {
         this.spark = spark;
-        this.baggage = spark.broadcast(new Baggage(errand));
+        this.baggage = spark.broadcast(baggage);
         this.jobs = jobs == null ? BATCHES_A_CORE * cores() : jobs;
     }
 
@@ -53,11 +50,11 @@ final class Executors implements Crew {
     }
 
     @Override
-    public List<List<Ending>> run(List<Task> tasks) {
-        Broadcast<Baggage> shared = baggage;
+    public List<R> run(List<T> tasks) {
+        Broadcast<Baggage<T, R>> shared = baggage;
         try {
             return spark.parallelize(List.of(tasks), 1)
-                    .map(batch -> shared.value().trials().inTurn(batch))
+                    .map(batch -> shared.value().work().inTurn(batch))
                     .first();
         } catch (Exception e) { // Spark's are checked ones that its methods do not declare
             throw new EngineException("Spark gave up: " + e.getMessage());

@@ -2,7 +2,7 @@ package dev.anachron.spark;
 
 import dev.anachron.run.sweep.Engine;
 import dev.anachron.run.sweep.EngineException;
-import dev.anachron.run.sweep.Trials;
+import dev.anachron.run.sweep.Tasks;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -22,9 +22,10 @@ public final class SparkEngine implements Engine {
     }
 
     @Override
-    public Crew crew(Trials trials, @Nullable String master, @Nullable Integer jobs) {
+    public <T, R> Crew<T, R> crew(
+            Tasks<T, R> work, @Nullable String master, @Nullable Integer jobs) {
         SparkConf conf = new SparkConf()
-                .setIfMissing("spark.app.name", "anachron sweep")
+                .setIfMissing("spark.app.name", "anachron")
                 .setIfMissing("spark.ui.enabled", "false");
         if (conf.contains("spark.submit.deployMode")) {
             conf.setIfMissing("spark.log.level", "WARN"); // it came before our log4j2.properties
@@ -43,7 +44,7 @@ public final class SparkEngine implements Engine {
                 Stream.of(SparkEngine.class, Engine.class)
                         .map(SparkEngine::jar)
                         .collect(Collectors.joining(",")));
-        return new Executors(start(conf), trials.errand(), jobs);
+        return new Executors<>(start(conf), new Baggage<>(work.errand(), OwnFiles.inUse()), jobs);
     }
 
     private static String jar(Class<?> ours) {

@@ -93,6 +93,53 @@ class SparkSweepIT {
         assertThat(files("cluster")).isEqualTo(expected);
     }
 
+    /** The executors have no file of the protocol, and get it from the driver. */
+    @Test
+    void aHuntWithAProtocolOfTheUser() throws Exception {
+        // Users compile against our jar, which does not hold the annotations for null checks.
+        String pair = Files.readString(Path.of("../src/test/java/dev/anachron/compat/Pair.java"));
+        Files.writeString(
+                folder.resolve("Pair.java"),
+                pair.replaceAll("import org.jspecify.*|@Nullable", ""));
+        Files.writeString(folder.resolve("pair.yaml"), """
+                name: pair
+                duration: 1s
+                cluster: { protocol: pair, nodes: 2, settings: { early-ack: true } }
+                clients: [{ name: c1, workload: register }]
+                """);
+        try (Program here = Program.anachron(
+                folder,
+                "hunt",
+                "pair.yaml",
+                "--with",
+                "Pair.java",
+                "--runs",
+                "500",
+                "--out",
+                "near")) {
+            assertThat(here.end()).contains("Found in run");
+        }
+        try (Cluster cluster = Cluster.start(folder);
+                Program hunt = Program.anachron(
+                        folder,
+                        "hunt",
+                        "pair.yaml",
+                        "--with",
+                        "Pair.java",
+                        "--runs",
+                        "500",
+                        "--out",
+                        "far",
+                        "--engine",
+                        "spark",
+                        "--master",
+                        cluster.url())) {
+            assertThat(hunt.end()).contains("Found in run");
+        }
+        assertThat(folder.resolve("far/scenario.yaml"))
+                .hasSameTextualContentAs(folder.resolve("near/scenario.yaml"));
+    }
+
     @Test
     void bySparkSubmit() throws Exception {
         List<String> all = new ArrayList<>(List.of(

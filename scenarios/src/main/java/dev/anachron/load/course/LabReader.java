@@ -1,14 +1,17 @@
 package dev.anachron.load.course;
 
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.SavedText;
 import dev.anachron.load.Source;
+import dev.anachron.load.UnreadableFileException;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.TreeParser;
-import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,35 +24,35 @@ public final class LabReader {
     private static final List<String> TASK_KEYS = List.of("title", "scenario", "points", "seeds");
     private static final long POINTS = 10;
     private static final long SEEDS = 5;
+    private static final long AT_MOST = 1_000_000;
 
-    private final Path folder;
+    private final Source source;
     private final Problems problems = new Problems();
 
-    private LabReader(Path file) {
-        this.folder =
-                Objects.requireNonNullElse(file.toAbsolutePath().normalize().getParent(), file);
+    private LabReader(Source source) {
+        this.source = source;
     }
 
     /**
      * Reads a lab.
      *
-     * @throws InvalidScenarioException if its file or one of its scenarios cannot be read
+     * @throws UnreadableFileException if its file cannot be read
+     * @throws InvalidScenarioException if it is wrong, or one of its scenarios cannot be read
      */
-    public static Lab read(Path file) throws InvalidScenarioException, IOException {
-        return new LabReader(file).read(new Source(file.toString(), Files.readString(file)));
+    public static Lab read(Path file) throws InvalidScenarioException, UnreadableFileException {
+        return new LabReader(SavedText.source(file.toString(), "a lab")).read();
     }
 
-    private Lab read(Source source) throws InvalidScenarioException {
-        Tree tree = TreeParser.parse(source, problems);
-        Fields lab = tree == null ? null : Fields.of(tree, "a lab", KEYS, problems);
-        if (lab == null) {
-            problems.throwIfAny();
-            throw new IllegalStateException("an empty lab without a problem");
-        }
+    private Lab read() throws InvalidScenarioException {
+        Tree tree = TreeParser.parseFile(source, "a lab, which starts with lab:", problems);
+        Fields lab = Objects.requireNonNull(Fields.of(tree, "a lab", KEYS, problems));
         String name = lab.require("lab", "a store with one backup", text -> text, "");
         String secret = lab.require("secret", "a few words of your own", text -> text, "");
         List<Lab.Task> tasks = new ArrayList<>();
         Tree listed = lab.need("tasks", "[{ title: It answers, scenario: answers.yaml }]");
+        if (listed instanceof Tree.Items items && items.items().isEmpty()) {
+            problems.add(listed.place(), "this lab has no task; expected at least one");
+        }
         for (Tree item : Fields.itemsOnly(listed, "'tasks'", problems)) {
             Fields fields = Fields.of(item, "a task", TASK_KEYS, problems);
             Lab.Task task = fields == null ? null : task(fields);
@@ -64,21 +67,41 @@ public final class LabReader {
     private Lab.@Nullable Task task(Fields fields) {
         String title = fields.require("title", "It answers", text -> text, "");
         String scenario = fields.require("scenario", "answers.yaml", text -> text, "");
-        long points = fields.read("points", Quantities::whole, POINTS);
-        long seeds = fields.read("seeds", Quantities::whole, SEEDS);
-        Path file = folder.resolve(scenario).normalize();
-        if (!file.startsWith(folder)) {
-            problems.add(
-                    fields.placeOf("scenario"),
-                    "this is elsewhere; expected a file beside the lab");
+        long points = fields.read("points", text -> atLeast(0, text), POINTS);
+        long seeds = fields.read("seeds", text -> atLeast(1, text), SEEDS);
+        if (scenario.isEmpty()) {
             return null;
         }
         try {
             return new Lab.Task(
-                    title, points, (int) seeds, new Source(scenario, Files.readString(file)));
-        } catch (IOException e) {
-            problems.add(fields.placeOf("scenario"), "there is no file '" + scenario + "' here");
+                    title,
+                    points,
+                    (int) seeds,
+                    SavedText.beside(source, direct(scenario), "a scenario"));
+        } catch (UnreadableFileException e) {
+            problems.add(fields.placeOf("scenario"), String.valueOf(e.getMessage()));
             return null;
+        }
+    }
+
+    private static long atLeast(long least, String text) throws Malformed {
+        long number = Quantities.whole(text);
+        if (number < least || number > AT_MOST) {
+            throw new Malformed(Text.quoted(text) + " is outside its bounds; expected at least "
+                    + least + " and at most " + AT_MOST);
+        }
+        return number;
+    }
+
+    /** The path from the lab's folder, if an absolute one or one with {@code ..} leads into it. */
+    private String direct(String scenario) {
+        try {
+            Path folder =
+                    Path.of(source.name()).toAbsolutePath().resolveSibling("").normalize();
+            Path file = folder.resolve(scenario).normalize();
+            return file.startsWith(folder) ? folder.relativize(file).toString() : scenario;
+        } catch (InvalidPathException e) {
+            return scenario; // reported when it is read
         }
     }
 }

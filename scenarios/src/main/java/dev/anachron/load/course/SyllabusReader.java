@@ -74,8 +74,8 @@ public final class SyllabusReader {
 
     private Syllabus syllabus(Source source, List<String> scenarios)
             throws InvalidScenarioException {
-        Tree tree = TreeParser.parse(source, problems);
-        Fields top = tree == null ? null : Fields.of(tree, "a syllabus", KEYS, problems);
+        Tree tree = TreeParser.parseFile(source, "a syllabus, which starts with course:", problems);
+        Fields top = Fields.of(tree, "a syllabus", KEYS, problems);
         problems.throwIfAny();
         Fields fields = Objects.requireNonNull(top);
         String title = fields.require("course", "Consistency in twelve lessons", text -> text, "");

@@ -128,7 +128,10 @@ public final class KnobsReader {
     private @Nullable Knob alternatives(Knob knob, @Nullable Tree choices) {
         List<String> values = new ArrayList<>();
         for (Tree item : Fields.itemsOnly(choices, "'choices'", problems)) {
-            values.add(TreeWriter.flow(item));
+            // Only the path tells whether a choice is a text, so it is read again.
+            String written = TreeWriter.flow(item);
+            Tree value = TreeParser.parseTyped(knob.path(), written, item.place(), new Problems());
+            values.add(value == null ? written : TreeWriter.flow(value));
         }
         if (choices != null && (values.size() < 2 || values.size() > CHOICES_AT_MOST)) {
             problems.add(
@@ -152,7 +155,7 @@ public final class KnobsReader {
                 : knob.values();
         for (String value : tried) {
             Problems wrong = new Problems();
-            Tree tree = TreeParser.parseOption(value, place, wrong);
+            Tree tree = TreeParser.parseTyped(knob.path(), value, place, wrong);
             if (tree != null) {
                 Mapping changed = Changes.apply(root, new Entry(place, knob.path(), tree), wrong);
                 wrong.addAll(trial.apply(changed));

@@ -22,15 +22,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class MeasuredColumn {
     private static final Pattern SEPARATOR = Pattern.compile("\"?sep=(.)\"?");
-    private static final Pattern CELL = Pattern.compile("\\s*=?\"((?:[^\"]|\"\")*)\"\\s*");
-    private static final Pattern NUMBER = Pattern.compile("[-+]?[\\d.,]*\\d(?:[eE][-+]?\\d+)?");
+    private static final Pattern CELL = Pattern.compile("\\s*=?\"(.*)\"\\s*");
+    private static final Pattern NUMBER = Pattern.compile("[-+]?[\\d.,]*\\d(?:[eE][-+]?\\d{1,2})?");
     /**
      * The form of values, and of marks for missing ones. A first row in any other form is a
      * heading.
      */
-    private static final Pattern VALUE = Pattern.compile("(?i)[-+<>~≈]?\\d.*|.*[.,]\\d.*"
-            + "|.*\\d\\s*(?:ns|us|µs|ms|s)\\b.*|\\W*|(?:time[ds]?[ -]?out|lost|loss|failed|failure|error"
-            + "|dropped|unreachable|n/?a|nan|null|nil|none|inf|infinity|true|false)");
+    private static final Pattern VALUE = Pattern.compile(
+            "(?i)[-+<>~≈]?\\d.*|.*[.,]\\d.*"
+                    + "|.*\\d\\s*(?:ns|us|µs|ms|s)\\b.*|\\W*|(?:time[ds]?[ -]?out|lost|loss|failed|failure|error"
+                    + "|dropped|unreachable|n/?a|nan|null|nil|none|inf|infinity|true|false|#n/a|#[a-z/0]+[!?])");
 
     private static final Pattern DATE = Pattern.compile(
             "\\d{1,2}[-. ]+\\p{L}{3,}.*|\\p{L}{3,}[-. ]+\\d{1,4}|\\d{1,4}[./-]\\d{1,2}[./-]\\d{1,4}.*");
@@ -120,6 +121,16 @@ final class MeasuredColumn {
         if (first == rows.size()) {
             return List.of();
         }
+        // A row that lacks its value is no heading, if a complete row is above it.
+        if (first > 1
+                && filled(rows.get(first - 1)) < filled(rows.get(first))
+                && rows.get(first - 1).cells().size() == rows.get(first).cells().size()
+                && filled(rows.get(first - 2)) == filled(rows.get(first))) {
+            problems.add(
+                    rows.get(first - 1).place(path, 0),
+                    "this row has no value; expected a duration, or no row");
+            return List.of();
+        }
         Row heading = first == 0 ? null : rows.get(first - 1);
         int column = column(heading, rows.get(first));
         if (column < 0) {
@@ -167,13 +178,17 @@ final class MeasuredColumn {
         return values;
     }
 
+    private static long filled(Row row) {
+        return row.cells().stream().filter(cell -> !cell.isEmpty()).count();
+    }
+
     private boolean isValue(String cell) {
         return !cell.isEmpty() && VALUE.matcher(cell).matches();
     }
 
     /** The number without an exponent, which spreadsheets use for small numbers. */
     private static String plain(String number) {
-        return number.matches(".*[eE].*") && !number.contains(",")
+        return number.matches("[-+]?\\d*+\\.?\\d*+[eE].*")
                 ? new BigDecimal(number).toPlainString()
                 : number;
     }
@@ -205,7 +220,8 @@ final class MeasuredColumn {
 
     /** The unit in a heading: {@code latency (ms)}, {@code rtt_ms}, {@code latencyMs}. */
     private static String unit(String heading) {
-        Matcher brackets = Pattern.compile("[(\\[]\\s*([^)\\]]+?)\\s*[)\\]]").matcher(heading);
+        Matcher brackets =
+                Pattern.compile("[(\\[]\\s*+([^)\\]]{1,40}?)\\s*+[)\\]]").matcher(heading);
         String inBrackets = brackets.find() ? Quantities.unitOf(brackets.group(1)) : "";
         String[] words = heading.split("[^\\p{L}]+|(?<=\\p{Ll})(?=\\p{Lu})");
         String last = words.length == 0 ? "" : words[words.length - 1];

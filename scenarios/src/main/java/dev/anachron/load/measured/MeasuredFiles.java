@@ -3,8 +3,8 @@ package dev.anachron.load.measured;
 import dev.anachron.load.SavedText;
 import dev.anachron.load.Source;
 import dev.anachron.load.UnreadableFileException;
+import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Problems;
-import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
@@ -23,6 +23,9 @@ public final class MeasuredFiles {
     public static final String KEY = "empirical";
     /** Enough for any distribution. The resolved scenario must stay readable. */
     public static final int VALUES_AT_MOST = 10_000;
+
+    private static final int LINES_AT_MOST = 100_000;
+    private static final int LONGEST_LINE = 10_000;
 
     private static final String SUFFIX = ".csv";
 
@@ -65,43 +68,48 @@ public final class MeasuredFiles {
     }
 
     private Tree values(Scalar name) {
-        String file = String.valueOf(name.text());
-        String problem = problem(file);
-        if (problem.isEmpty()) {
-            int folder = Math.max(source.name().lastIndexOf('/'), source.name().lastIndexOf('\\'));
-            String path = source.name().substring(0, folder + 1) + file;
-            try {
-                return values(name, path, SavedText.read(path, "a CSV file"));
-            } catch (UnreadableFileException e) {
-                problem = e.getMessage() + "; expected a list of durations or a CSV file beside the"
-                        + " scenario";
-            }
+        try {
+            Source file = SavedText.beside(source, String.valueOf(name.text()), "a CSV file");
+            return values(name, file.name(), file.text());
+        } catch (UnreadableFileException e) {
+            problems.add(
+                    name.place(),
+                    e.getMessage() + (source.file() ? "" : "; expected a list of durations"));
+            return name;
         }
-        problems.add(name.place(), problem);
-        return name;
-    }
-
-    private String problem(String file) {
-        if (!source.file()) {
-            return "this scenario does not come from a file, so none is beside it; expected a list of"
-                    + " durations";
-        }
-        boolean beside = !file.startsWith("/")
-                && !file.contains("\\")
-                && !file.contains(":")
-                && !List.of(file.split("/", -1)).contains("..");
-        return beside
-                ? ""
-                : Text.quoted(file) + " is not beside the scenario; expected a path that leads down"
-                        + " from its folder, for example rtt.csv";
     }
 
     private Tree values(Scalar name, String path, String text) {
+        if (!fits(path, text)) {
+            return name;
+        }
         int before = problems.all().size();
         List<Tree> values = new MeasuredColumn(path, text, problems).values();
         if (values.isEmpty() && problems.all().size() == before) {
             problems.add(name.place(), path + " has no values; expected one duration per line");
         }
         return values.isEmpty() ? name : new Items(name.place(), values);
+    }
+
+    private boolean fits(String path, String text) {
+        int line = 1;
+        int column = 0;
+        for (int i = 0; i < text.length(); i++) {
+            if (line > LINES_AT_MOST) {
+                problems.add(
+                        new Place(path, line, 1),
+                        "the file has too many lines; expected at most " + LINES_AT_MOST);
+                return false;
+            }
+            line += text.charAt(i) == '\n' ? 1 : 0;
+            column = text.charAt(i) == '\n' ? 0 : column + 1;
+            if (column > LONGEST_LINE) {
+                problems.add(
+                        new Place(path, line, column),
+                        "the line is too long; expected at most " + LONGEST_LINE + " characters");
+                return false;
+            }
+        }
+        return true;
     }
 }

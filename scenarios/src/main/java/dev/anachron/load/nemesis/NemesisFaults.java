@@ -8,6 +8,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.load.section.Limit;
 import dev.anachron.load.section.Parties;
 import dev.anachron.load.yaml.Span;
+import dev.anachron.load.yaml.Tree;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,18 +55,12 @@ public final class NemesisFaults {
      * @param argument the value of the kind's key in YAML
      */
     public record Strike(
-            long atNanos,
-            long untilNanos,
-            NemesisKind kind,
-            List<String> victims,
-            String argument) {
-        /** The fault in the notation of scenarios. */
-        String yaml() {
-            String length = untilNanos == SimTime.NEVER
-                    ? ""
-                    : ", for: " + SimTime.span(untilNanos - atNanos);
-            return "{ at: " + SimTime.span(atNanos) + length + ", " + kind.name() + ": " + argument
-                    + " }";
+            long atNanos, long untilNanos, NemesisKind kind, List<String> victims, Tree argument) {
+        /** The fault as an item of {@code faults}. */
+        Tree tree() {
+            String length = untilNanos == SimTime.NEVER ? null : SimTime.span(untilNanos - atNanos);
+            return NemesisKind.TREES.map(
+                    "at", SimTime.span(atNanos), "for", length, kind.name(), argument);
         }
 
         public boolean lastsAt(long nanos) {
@@ -77,16 +72,21 @@ public final class NemesisFaults {
      * The strikes in order.
      *
      * @param kinds the enabled kinds
+     * @param core the nodes that are healed, if the others stay broken
      * @param random the nemesis' own stream
      * @throws IllegalArgumentException if there are too many strikes, with a message for the
      *     scenario's author
      */
     public static List<Strike> draw(
-            Nemesis nemesis, List<NemesisKind> kinds, Shards shards, RandomStream random) {
+            Nemesis nemesis,
+            List<NemesisKind> kinds,
+            Shards shards,
+            List<String> core,
+            RandomStream random) {
         NemesisFaults havoc = new NemesisFaults(nemesis, kinds, shards, random);
         havoc.rage();
         if (nemesis.core()) {
-            havoc.leaveBroken();
+            havoc.leaveBroken(core);
         }
         return havoc.strikes;
     }
@@ -105,6 +105,7 @@ public final class NemesisFaults {
 
     private static Stream<String> core(Shard shard, RandomStream random) {
         List<String> nodes = Parties.names(shard.nodes());
+        random.shuffled(nodes); // stored runs healed the second draw
         return random.shuffled(nodes).subList(0, nodes.size() / 2 + 1).stream();
     }
 
@@ -192,8 +193,7 @@ public final class NemesisFaults {
     }
 
     /** Breaks each node outside the core permanently, in one of the permitted ways. */
-    private void leaveBroken() {
-        List<String> core = core(shards, random);
+    private void leaveBroken(List<String> core) {
         List<NemesisKind> ways = kinds.stream().filter(NemesisKind::forGood).toList();
         for (String node : nodes) {
             if (!core.contains(node)) {
@@ -238,7 +238,7 @@ public final class NemesisFaults {
                 return kind.dial(dial).unit().text(value);
             }
         };
-        return new Strike(at, until, kind, victims, kind.form().text(scope));
+        return new Strike(at, until, kind, victims, kind.form().value(scope));
     }
 
     private SortedMap<String, Span> ranges(NemesisKind kind) {

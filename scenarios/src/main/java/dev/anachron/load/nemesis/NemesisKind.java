@@ -4,9 +4,12 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.yaml.Malformed;
+import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Span;
 import dev.anachron.load.yaml.Text;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Trees;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,8 @@ public record NemesisKind(
     /** Shares are drawn in units of 1/100,000: as percentages with three decimals. */
     static final double SHARE_UNITS = 100_000;
 
+    static final Trees TREES = new Trees(Place.option("the nemesis"));
+
     private static final Dial SHARE = new Dial("share", Unit.SHARE, new Span(1_000, 30_000));
 
     public static final List<NemesisKind> ALL = List.of(
@@ -35,37 +40,29 @@ public record NemesisKind(
                             new Dial("drift", Unit.SHARE, new Span(1_000, 20_000)),
                             new Dial("jump", Unit.DURATION, millis(10, 2000))),
                     NemesisKind::clock),
-            messages("corrupt", SHARE, scope -> "share: " + scope.drawn("share")),
+            messages("corrupt", SHARE),
             process("crash"),
-            messages(
-                    "delay",
-                    new Dial("by", Unit.DURATION, millis(5, 100)),
-                    scope -> "by: " + scope.drawn("by")),
+            messages("delay", new Dial("by", Unit.DURATION, millis(5, 100))),
             new NemesisKind(
                     "disk",
                     true,
                     false,
                     List.of(new Dial("slow", Unit.DURATION, millis(5, 50))),
                     NemesisKind::disk),
-            messages("duplicate", SHARE, scope -> "share: " + scope.drawn("share")),
+            messages("duplicate", SHARE),
             new NemesisKind(
-                    "jam",
-                    true,
-                    false,
-                    List.of(),
-                    scope -> "{ from: " + list(scope.victims()) + " }"),
-            messages("loss", SHARE, scope -> "share: " + scope.drawn("share")),
+                    "jam", true, false, List.of(), scope -> TREES.map("from", scope.victims())),
+            messages("loss", SHARE),
             new NemesisKind("partition", true, true, List.of(), NemesisKind::partition),
             process("pause"),
             process("power-cut"),
-            messages("reorder", SHARE, scope -> "share: " + scope.drawn("share")),
+            messages("reorder", SHARE),
             new NemesisKind(
                     "slow",
                     false,
                     false,
                     List.of(new Dial("times", Unit.TIMES, new Span(2, 20))),
-                    scope -> "{ on: " + list(scope.victims()) + ", times: " + scope.drawn("times")
-                            + " }"));
+                    scope -> TREES.map("on", scope.victims(), "times", scope.drawn("times"))));
 
     /** The unit of a dial. */
     enum Unit {
@@ -152,7 +149,7 @@ public record NemesisKind(
 
     /** Creates the value of the kind's key in YAML. */
     interface Form {
-        String text(Scope scope);
+        Tree value(Scope scope);
     }
 
     /** The kind with this name; null if there is none. */
@@ -181,61 +178,62 @@ public record NemesisKind(
     }
 
     private static NemesisKind process(String name) {
-        return new NemesisKind(name, true, true, List.of(), scope -> list(scope.victims()));
+        return new NemesisKind(name, true, true, List.of(), scope -> TREES.of(scope.victims()));
     }
 
     /** A fault on messages: all of them, or those that the victims send or receive. */
-    private static NemesisKind messages(String name, Dial dial, Form how) {
+    private static NemesisKind messages(String name, Dial dial) {
         return new NemesisKind(name, false, false, List.of(dial), scope -> {
             String end = scope.random().child("form").pick(List.of("", "from", "to"));
-            String which = end.isEmpty() ? "" : ", " + end + ": " + list(scope.victims());
-            return "{ " + how.text(scope) + which + " }";
+            return TREES.map(
+                    dial.name(),
+                    scope.drawn(dial.name()),
+                    end,
+                    end.isEmpty() ? null : scope.victims());
         });
     }
 
-    private static String partition(Scope scope) {
-        String victims = list(scope.victims());
-        String others = list(scope.others());
+    private static Tree partition(Scope scope) {
+        List<String> victims = scope.victims();
+        List<String> others = scope.others();
         int form = scope.random().child("form").nextInt(4);
-        boolean bridged = form == 3 && scope.others().size() > 1;
+        boolean bridged = form == 3 && others.size() > 1;
         if (scope.forGood() || form == 0 || (form == 3 && !bridged)) {
-            return "[" + victims + ", " + others + "]";
+            return TREES.of(List.of(victims, others));
         }
         return switch (form) {
-            case 1 -> "{ from: " + victims + ", to: " + others + " }";
-            case 2 -> "{ from: " + others + ", to: " + victims + " }";
+            case 1 -> TREES.map("from", victims, "to", others);
+            case 2 -> TREES.map("from", others, "to", victims);
             default -> bridge(scope);
         };
     }
 
     /** A partition in which one of the other nodes is still connected to both sides. */
-    private static String bridge(Scope scope) {
+    private static Tree bridge(Scope scope) {
         String bridge = scope.random().child("bridge").pick(scope.others());
         List<String> links = scope.victims().stream()
                 .flatMap(victim -> scope.others().stream()
                         .filter(other -> !other.equals(bridge))
                         .map(other -> victim + "-" + other))
                 .toList();
-        return "{ links: " + list(links) + " }";
+        return TREES.map("links", links);
     }
 
-    private static String clock(Scope scope) {
+    private static Tree clock(Scope scope) {
         String sign = scope.random().child("sign").pick(List.of("", "-"));
-        String wrong = switch (scope.random().child("form").nextInt(3)) {
-            case 0 -> "drift: " + sign + scope.drawn("drift") + ", back: step";
-            case 1 -> "jump: " + sign + scope.drawn("jump");
-            default -> "strobe: " + sign + scope.drawn("jump");
+        List<String> victims = scope.victims();
+        return switch (scope.random().child("form").nextInt(3)) {
+            case 0 ->
+                TREES.map("on", victims, "drift", sign + scope.drawn("drift"), "back", "step");
+            case 1 -> TREES.map("on", victims, "jump", sign + scope.drawn("jump"));
+            default -> TREES.map("on", victims, "strobe", sign + scope.drawn("jump"));
         };
-        return "{ on: " + list(scope.victims()) + ", " + wrong + " }";
     }
 
-    private static String disk(Scope scope) {
+    private static Tree disk(Scope scope) {
         boolean stalls = scope.random().child("form").nextInt(2) == 0;
-        return "{ on: " + list(scope.victims()) + ", "
-                + (stalls ? "stall: true" : "slow: " + scope.drawn("slow")) + " }";
-    }
-
-    private static String list(List<String> names) {
-        return "[" + String.join(", ", names) + "]";
+        return stalls
+                ? TREES.map("on", scope.victims(), "stall", true)
+                : TREES.map("on", scope.victims(), "slow", scope.drawn("slow"));
     }
 }

@@ -18,7 +18,6 @@ import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
-import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Drawn.Value;
@@ -98,16 +97,20 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             changed = latency(changed, swarm.child("latency"));
             changed = reads(changed, catalogues.workloads(), swarm.child(READS));
             List<NemesisKind> kinds = kinds(swarm.child("kinds"));
+            List<String> core = nemesis.core() ? NemesisFaults.core(shards, random) : List.of();
             if (nemesis.core()) {
-                value("core", core(shards));
+                value("core", inOrder(core, shards));
             }
-            List<String> faults = faults(kinds, shards);
-            changed = struck(changed, faults);
-            return new ResolvedNemesis(converging(changed), new Drawn(values, faults));
+            List<Tree> faults = faults(kinds, shards, core);
+            if (!faults.isEmpty()) {
+                changed = changed(changed, "faults.+", new Items(section.place(), faults));
+            }
+            return new ResolvedNemesis(
+                    converging(changed),
+                    new Drawn(values, faults.stream().map(TreeWriter::flow).toList()));
         }
 
-        private String core(Shards shards) {
-            List<String> core = NemesisFaults.core(shards, random);
+        private static String inOrder(List<String> core, Shards shards) {
             return shards.all().stream()
                     .flatMap(shard -> Parties.names(shard.nodes()).stream())
                     .filter(core::contains)
@@ -247,11 +250,11 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
         /** The number that a kind drew when it was switched on or off. */
         private record Lot(NemesisKind kind, double luck) {}
 
-        private List<String> faults(List<NemesisKind> kinds, Shards shards) {
+        private List<Tree> faults(List<NemesisKind> kinds, Shards shards, List<String> core) {
             value("kinds", kinds.stream().map(NemesisKind::name).collect(Collectors.joining(", ")));
             List<Strike> strikes = new ArrayList<>();
             try {
-                strikes.addAll(NemesisFaults.draw(nemesis, kinds, shards, random));
+                strikes.addAll(NemesisFaults.draw(nemesis, kinds, shards, core, random));
             } catch (IllegalArgumentException e) {
                 problems.add(section.place(), String.valueOf(e.getMessage()));
             }
@@ -261,18 +264,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
                     .map(entry -> entry.getValue() + " " + entry.getKey())
                     .collect(Collectors.joining(", "));
             value("faults", strikes.size() + (byKind.isEmpty() ? "" : ": " + byKind));
-            return strikes.stream().map(Strike::yaml).toList();
-        }
-
-        private Mapping struck(Mapping tree, List<String> faults) {
-            Mapping changed = tree;
-            for (String fault : faults) {
-                Tree parsed = TreeParser.parseOption(fault, section.place(), problems);
-                if (parsed != null) {
-                    changed = changed(changed, "faults.+", parsed);
-                }
-            }
-            return changed;
+            return strikes.stream().map(Strike::tree).toList();
         }
 
         /** Adds the demand for convergence. Expectations of the scenario itself have precedence. */

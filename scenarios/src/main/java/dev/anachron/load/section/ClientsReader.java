@@ -23,6 +23,7 @@ import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
+import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Protocol.Objection;
@@ -259,7 +260,7 @@ public final class ClientsReader {
             return;
         }
         if (kind.factory().apply(plan.workloadSettings(), 1).needsSessions()) {
-            sessions(client, kind, cluster);
+            sessions(client, kind, plan.settings(), cluster);
             return;
         }
         String objection = objection(cluster, new Demand.Conditions());
@@ -272,7 +273,8 @@ public final class ClientsReader {
     }
 
     /** Few protocols have sessions, and their clients work at their own pace. */
-    private void sessions(Fields client, WorkloadKind kind, Cluster cluster) {
+    private void sessions(
+            Fields client, WorkloadKind kind, ClientSettings settings, Cluster cluster) {
         if (!cluster.protocol().keepsSessions(cluster.settings())) {
             problems.add(
                     client.placeOf("workload"),
@@ -283,6 +285,11 @@ public final class ClientsReader {
             problems.add(
                     client.placeOf("workload"),
                     "the workload '" + kind.name() + "' needs one service; expected no shards");
+        } else if (settings.levels().reads().equals(ConsistencyLevel.STRONG)) {
+            problems.addUnlessLenient(
+                    client.placeOf(Consistency.KEY),
+                    "a client with a session reads from its own server, never by a broadcast;"
+                            + " expected the level 'session', or 'leader' for a sync before each read");
         }
         if (client.find("rate") != null) {
             problems.add(

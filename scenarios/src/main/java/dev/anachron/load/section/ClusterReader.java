@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code cluster:}. */
 public final class ClusterReader {
+    public static final String ON_EXCEPTION = "on-exception";
+    private static final List<String> AFTER_EXCEPTION = List.of("stop", "crash");
     private static final String VERSIONS = "versions";
     private static final List<Key> DISK = List.of(
             new Key("write", Defined.LATENCY, "How long a write takes. Default: 300us."),
@@ -86,6 +88,10 @@ public final class ClusterReader {
             new Key(
                     "queue",
                     "How many requests of clients may wait for a node. Default: any number."),
+            new Key(
+                    ON_EXCEPTION,
+                    Syntax.oneOf(AFTER_EXCEPTION),
+                    "Whether an exception in a node stops the simulation, or crashes that node. Default: stop."),
             new Key("disk", Syntax.keys(DISK), "The disks of the nodes."),
             new Key(
                     VERSIONS,
@@ -245,7 +251,8 @@ public final class ClusterReader {
                 handlerTimes(types),
                 diskWrite(disk),
                 flushEvery(disk),
-                fields.read("queue", ClusterReader::queue, 0L));
+                fields.read("queue", ClusterReader::queue, 0L),
+                fields.read(ON_EXCEPTION, Names.oneOf(AFTER_EXCEPTION), "stop").equals("crash"));
         Settings settings = protocol == null ? null : settings(protocol, parties);
         if (protocol == null || settings == null) {
             return null;
@@ -265,7 +272,13 @@ public final class ClusterReader {
                                 problems)
                         .read(fields.find(VERSIONS), protocol));
         if (parties.certain()) {
-            objections(cluster);
+            for (Objection objection : objections(cluster)) {
+                problems.add(
+                        objection.setting().equals(Objection.NODES)
+                                ? fields.placeOf(cluster.shards().divided() ? "shards" : "nodes")
+                                : placeOfSetting(objection.setting()),
+                        objection.expected());
+            }
             VersionsReader.objections(cluster, fields.find(VERSIONS), problems);
         }
         return cluster;
@@ -303,27 +316,30 @@ public final class ClusterReader {
                 .orElse(null);
     }
 
-    /** Reports the protocol's objections to the settings and the number of nodes. */
-    private void objections(Cluster cluster) {
+    /** The objections to the settings, the shards and the number of nodes, of a cluster or of one of its versions. */
+    static List<Objection> objections(Cluster cluster) {
         Protocol protocol = cluster.protocol();
         Shards shards = cluster.shards();
         if (shards.divided() && Consistency.service(cluster).keepsLocks()) {
-            problems.add(
-                    fields.placeOf("shards"),
+            return List.of(new Objection(
+                    Objection.NODES,
                     "the protocol '" + protocol.name()
-                            + "' has one lock service and one storage; expected no shards");
-            return;
+                            + "' has one lock service and one storage; expected no shards"));
         }
+        List<Objection> all = new ArrayList<>();
         for (Shard shard : shards.all()) {
-            for (Objection objection :
-                    protocol.objections(cluster.deployment(shard), new Demand.Run())) {
-                if (objection.setting().equals(Objection.NODES)) {
-                    size(protocol, shards, shard.nodes().size(), objection);
-                } else {
-                    problems.add(placeOfSetting(objection.setting()), objection.expected());
-                }
+            int nodes = shard.nodes().size();
+            String size = (shards.divided() ? "a shard of " : "a cluster of ") + nodes
+                    + (nodes == 1 ? " node" : " nodes") + " for protocol '" + protocol.name()
+                    + "'; ";
+            for (Objection one : protocol.objections(cluster.deployment(shard), new Demand.Run())) {
+                all.add(
+                        one.setting().equals(Objection.NODES)
+                                ? new Objection(Objection.NODES, size + one.expected())
+                                : one);
             }
         }
+        return all;
     }
 
     private Place placeOfSetting(String name) {
@@ -331,14 +347,6 @@ public final class ClusterReader {
                 ? settings.find(name)
                 : null;
         return given == null ? fields.placeOf("settings") : given.place();
-    }
-
-    private void size(Protocol protocol, Shards shards, int nodes, Objection objection) {
-        String what = shards.divided() ? "a shard of " : "a cluster of ";
-        problems.add(
-                fields.placeOf(shards.divided() ? "shards" : "nodes"),
-                what + nodes + (nodes == 1 ? " node" : " nodes") + " for protocol '"
-                        + protocol.name() + "'; " + objection.expected());
     }
 
     private @Nullable Settings settings(Protocol protocol, Parties parties) {

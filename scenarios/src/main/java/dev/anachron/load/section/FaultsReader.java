@@ -5,6 +5,7 @@ import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultKind.Arguments;
 import dev.anachron.fault.Filter;
+import dev.anachron.fault.Trigger;
 import dev.anachron.fault.process.Upgrade;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
@@ -31,7 +32,17 @@ import org.jspecify.annotations.Nullable;
 public final class FaultsReader {
     /** The keys that every fault has besides its kind. */
     private static final List<Key> COMMON = List.of(
-            new Key("at", "The moment at which it strikes, for example 2s."),
+            new Key(
+                    "at",
+                    "The moment at which it strikes, for example 2s; with 'when', the earliest one."),
+            new Key(
+                    FaultsReader.WHEN,
+                    TriggerReader.syntax(),
+                    "The event at which it strikes, for example vote."),
+            new Key(
+                    FaultsReader.UNTIL,
+                    TriggerReader.syntax(),
+                    "The event that ends it, unless 'for' does so sooner."),
             new Key("for", "How long it lasts. Default: to the end of the run."),
             new Key("every", "It heals and strikes again at this interval."),
             new Key(CaptionsReader.KEY, "A caption for readers."));
@@ -62,6 +73,8 @@ public final class FaultsReader {
     private static final Map<String, String> SYNONYMS =
             Map.of("kill", "crash", "freeze", "pause", "drop", "loss", "skew", "clock");
 
+    private static final String WHEN = "when";
+    private static final String UNTIL = "until";
     private static final String ON = "on";
     private static final String TO = "to";
     private static final long SHORTEST_INTERVAL = SimTime.MILLI;
@@ -72,7 +85,11 @@ public final class FaultsReader {
     private final Moments moments;
     private final MessageTypes messageTypes;
     private final List<String> versions;
-    private final TargetsReader targets;
+    private final TriggerReader triggers;
+
+    /** Reads the targets of the present fault. */
+    private TargetsReader targets;
+
     private final CaptionsReader captions;
 
     FaultsReader(
@@ -88,7 +105,8 @@ public final class FaultsReader {
         this.parties = parties;
         this.moments = moments;
         this.messageTypes = messageTypes;
-        this.targets = new TargetsReader(problems, parties);
+        this.triggers = new TriggerReader(problems, messageTypes);
+        this.targets = new TargetsReader(problems, parties, false);
     }
 
     List<PlannedFault> read(@Nullable Tree tree, List<FaultKind> kinds) {
@@ -182,9 +200,14 @@ public final class FaultsReader {
     }
 
     private @Nullable PlannedFault fault(Fields fields, List<FaultKind> kinds) {
-        long at = moments.at(fields);
+        boolean waits = fields.find(WHEN) != null;
+        long at = waits && fields.find("at") == null ? 0 : moments.at(fields);
         long length = length(fields, at);
         long every = every(fields, length);
+        Trigger when = triggers.read(fields, WHEN, new TargetsReader(problems, parties, false));
+        targets = new TargetsReader(problems, parties, waits);
+        Trigger until = triggers.read(fields, UNTIL, targets);
+        refuseFixedTimes(fields);
         FaultKind kind = kind(fields, kinds);
         if (kind == null) {
             return null;
@@ -202,11 +225,25 @@ public final class FaultsReader {
         if (fault != null && kind.lasting() && !fault.lasts()) {
             refuseLength(fields, "this " + kind.name() + " fault");
         }
-        return fault == null ? null : new PlannedFault(at, length, every, fault);
+        return fault == null ? null : new PlannedFault(at, length, every, fault, when, until);
+    }
+
+    private void refuseFixedTimes(Fields fields) {
+        boolean waits = fields.find(WHEN) != null;
+        if (fields.find("every") != null && (waits || fields.find(UNTIL) != null)) {
+            problems.add(
+                    fields.placeOf("every"),
+                    "a fault that waits for an event strikes once; expected no 'every'");
+        }
+        if (fields.find(CaptionsReader.KEY) != null && waits) {
+            problems.add(
+                    fields.placeOf(CaptionsReader.KEY),
+                    "a note needs a fixed moment; expected it in a fault without 'when', or in the script");
+        }
     }
 
     private void refuseLength(Fields fields, String what) {
-        for (String lasting : List.of("for", "every")) {
+        for (String lasting : List.of("for", "every", UNTIL)) {
             if (fields.find(lasting) != null) {
                 problems.add(
                         fields.placeOf(lasting),
@@ -241,8 +278,15 @@ public final class FaultsReader {
     }
 
     private @Nullable FaultKind kind(Fields fields, List<FaultKind> kinds) {
-        List<FaultKind> given =
-                kinds.stream().filter(kind -> fields.find(kind.name()) != null).toList();
+        List<FaultKind> given = new ArrayList<>(1);
+        for (Tree.Entry entry : fields.mapping().entries()) {
+            if (!entry.value().isNothing() && !TIMES.contains(entry.key())) {
+                kinds.stream()
+                        .filter(kind -> kind.name().equals(entry.key()))
+                        .findFirst()
+                        .ifPresent(given::add);
+            }
+        }
         if (given.size() == 1) {
             return given.get(0);
         }

@@ -23,7 +23,6 @@ import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.spi.Demand;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,15 +81,14 @@ public final class ScriptReader {
 
     public static final List<String> KEYS = Key.names(DECLARED);
 
-    private static final Pattern NUMERIC =
-            Pattern.compile("[+-]?[\\d.,][\\d\\s_,'.]*(?:\\s*(?:#|//).*)?");
-    private static final int LONGEST_TEXT = 100;
+    private static final int LONGEST_TEXT = 10_000;
 
     private final Problems problems;
     private final Parties parties;
     private final Moments moments;
     private final @Nullable Cluster cluster;
     private final CaptionsReader captions;
+    private final StatementReader statements;
 
     /**
      * Prepares the reader.
@@ -108,6 +106,7 @@ public final class ScriptReader {
         this.moments = moments;
         this.cluster = cluster;
         this.captions = captions;
+        this.statements = new StatementReader(problems);
     }
 
     List<ScriptStep> read(@Nullable Tree tree, List<ClientPlan> clients) {
@@ -258,10 +257,13 @@ public final class ScriptReader {
         List<String> given =
                 COMMANDS.stream().filter(name -> fields.find(name) != null).toList();
         if (given.size() != 1) {
-            problems.add(
-                    fields.place(),
-                    "a step has one command, not " + given.size() + "; expected one of "
-                            + String.join(", ", COMMANDS));
+            String text = "a step has one command, not " + given.size() + "; expected one of "
+                    + String.join(", ", COMMANDS);
+            if (given.isEmpty()) {
+                fields.missing(fields.place(), text);
+            } else {
+                problems.add(fields.place(), text);
+            }
             return null;
         }
         String function = given.get(0);
@@ -274,7 +276,7 @@ public final class ScriptReader {
             return key == null ? null : bare(function, key);
         }
         return function.equals(TRANSACTION)
-                ? StatementReader.read(argument, problems)
+                ? statements.read(argument)
                 : change(function, argument);
     }
 
@@ -330,7 +332,8 @@ public final class ScriptReader {
         }
         List<Value> values = new ArrayList<>();
         for (Tree item : Fields.items(tree)) {
-            Value value = Fields.scalar(item, ScriptReader::value, problems);
+            boolean quoted = item instanceof Tree.Scalar scalar && scalar.quotedNumber();
+            Value value = Fields.scalar(item, text -> value(text, quoted), problems);
             if (value != null) {
                 values.add(value);
             }
@@ -338,10 +341,14 @@ public final class ScriptReader {
         return values.size() == count ? values : null;
     }
 
-    /** Reads a whole number or a text. A text that looks like a number is probably a mistake. */
-    private static Value value(String written) throws Malformed {
-        if (NUMERIC.matcher(written).matches()) {
-            return Value.of(Quantities.whole(written));
+    /** Reads a whole number or a text. A text that looks like a number needs quotes. */
+    private static Value value(String written, boolean quoted) throws Malformed {
+        if (!quoted && Quantities.looksNumeric(written)) {
+            try {
+                return Value.of(Quantities.whole(written));
+            } catch (Malformed e) {
+                throw new Malformed(e.text() + " (a text needs quotes)");
+            }
         }
         if (written.length() > LONGEST_TEXT || !written.codePoints().allMatch(Unicode::printable)) {
             throw new Malformed(Text.quoted(written) + " is no value; expected a whole number, or a"

@@ -6,7 +6,9 @@ import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
+import dev.anachron.load.Problem;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
@@ -71,6 +73,7 @@ public final class SetupReader {
             boolean transactions = cluster.protocol().transactions();
             fitting = catalogues.checkers().stream()
                     .filter(checker -> checker == Checkers.DURABILITY
+                            || checker == Checkers.NO_EXCEPTIONS
                             || Checkers.TRANSACTIONS.contains(checker) == transactions)
                     .toList();
         }
@@ -87,9 +90,28 @@ public final class SetupReader {
         List<PlannedFault> faults = new FaultsReader(
                         problems, parties, moments, types, versions, captions)
                 .read(top.find("faults"), catalogues.faults());
+        if (cluster != null && problems.isEmpty()) {
+            cluster.versions()
+                    .forEach((name, version) ->
+                            checkOperations(name, cluster.as(version), top, parties, moments));
+        }
         return cluster == null
                 ? null
                 : new Setup(duration, cluster, network, clients, script, faults);
+    }
+
+    /** Reads the clients and the script again, since each version must serve them as the cluster does. */
+    private void checkOperations(
+            String version, Cluster cluster, Fields top, Parties parties, Moments moments) {
+        Problems found = new Problems();
+        List<ClientPlan> clients = new ClientsReader(top.find("clients"), parties.nodes(), found)
+                .read(parties, catalogues.workloads(), cluster);
+        new ScriptReader(found, parties, moments, cluster, new CaptionsReader())
+                .read(top.find("script"), clients);
+        for (Problem problem : found.all()) {
+            Place place = new Place(problem.file(), problem.line(), problem.column());
+            VersionsReader.report(version, place, problem.text(), problems);
+        }
     }
 
     /** The notes of the set-up that was read last. */
@@ -99,13 +121,17 @@ public final class SetupReader {
 
     public List<Published> published(Mapping tree) {
         Tree published = tree.value("published");
-        return new PublishedReader(problems, measures(published)).read(published);
+        return published == null
+                ? List.of()
+                : new PublishedReader(problems, measures(published)).read(published);
     }
 
     public List<Expectation> expectations(Mapping tree) {
         Tree expect = tree.value("expect");
-        return new ExpectReader(problems, catalogues.checkers(), fitting, measures(expect))
-                .read(expect);
+        return expect == null
+                ? List.of()
+                : new ExpectReader(problems, catalogues.checkers(), fitting, measures(expect))
+                        .read(expect);
     }
 
     private List<Measure> measures(@Nullable Tree named) {

@@ -11,7 +11,11 @@ import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +25,14 @@ final class StatementReader {
     private static final List<String> WORDS =
             List.of("read", "write", "add", "append", "only if", "wait");
 
-    private static final Pattern ASSIGNMENT = Pattern.compile("([^=]+?)\\s*=\\s*(.+)");
+    /** {@code a-=5}, {@code a*=2}, {@code a++} and the like. */
+    private static final Pattern OPERATOR =
+            Pattern.compile("(\\w[\\w-]{0,39}?)\\s*+(?:([-+*/%:=])\\s*+=\\s*+(.+)|(\\+\\+|--))");
+
+    private static final Pattern SPACES = Pattern.compile("\\s+");
+    private static final Pattern NAME = Pattern.compile("[\\w-]+");
+    private static final Pattern OTHER_SUM = Pattern.compile("\\w+\\s*[+-]\\s*\\d+");
+    private static final Pattern COMPUTED = Pattern.compile(".*(?:[A-Za-z_]|\\d\\s*+[-+*/%]).*");
     private static final Pattern CONDITION =
             Pattern.compile("only\\s+if\\s+sum\\s*(>=|<=)\\s*(.+)");
     /** The sum of all numbers that a run adds stays far below the greatest number. */
@@ -29,10 +40,22 @@ final class StatementReader {
 
     private static final Pattern CHANGE = Pattern.compile("\\s*([+-])\\s*(\\d+)");
 
-    private StatementReader() {}
+    private final Problems problems;
+
+    /** The first statement of the script that writes an object, by the object. */
+    private final Map<String, Statement> firstWrites = new HashMap<>();
+
+    /** The objects that statements have read by name. */
+    private final Set<String> everRead = new HashSet<>();
+
+    /** Prepares a reader for all transactions of one script. */
+    StatementReader(Problems problems) {
+        this.problems = problems;
+    }
 
     /** The transaction; null if there is a problem. */
-    static @Nullable Command read(Tree tree, Problems problems) {
+    @Nullable
+    Command read(Tree tree) {
         if (!(tree instanceof Tree.Items items) || items.items().isEmpty()) {
             problems.add(
                     tree.place(),
@@ -41,44 +64,81 @@ final class StatementReader {
             return null;
         }
         List<Statement> statements = new ArrayList<>();
-        List<String> read = new ArrayList<>();
+        Set<String> read = new HashSet<>();
+        Map<String, Statement> writes = new HashMap<>();
+        boolean numbers = false;
+        boolean complete = true;
         for (Tree item : items.items()) {
             Statement statement = Fields.scalar(item, StatementReader::statement, problems);
             if (statement == null) {
+                complete = false; // it may have been the read that later statements need
                 continue;
             }
-            if (statement instanceof Statement.Change change && !read.contains(change.key())) {
+            if (complete && statement instanceof Statement.OnlyIf && !numbers) {
+                problems.addUnlessLenient(
+                        item.place(),
+                        "'" + statement.text() + "' is about the sum of what was read before;"
+                                + " expected a read of a number first");
+            }
+            if (complete
+                    && statement instanceof Statement.Change change
+                    && !read.contains(change.key())) {
                 problems.add(
                         item.place(),
                         "'" + change.text() + "' changes what was read before; expected 'read "
                                 + change.key() + "' first");
             }
-            if (mixes(statement, statements)) {
-                problems.add(
-                        item.place(),
-                        "'" + statement.text() + "' takes " + statement.about().orElse("")
-                                + " for another kind of object than a statement before;"
-                                + " expected either append, or write and add");
+            if (statement.writes()) {
+                refuseMinusEquals((Tree.Scalar) item, statement);
+                refuseMixing(item, statement, writes);
+            } else {
+                statement.about().ifPresent(everRead::add);
             }
+            numbers |= !statement.target().isEmpty()
+                    && !(firstWrites.get(statement.target()) instanceof Statement.Append);
             statement.about().ifPresent(read::add);
             statements.add(statement);
         }
-        return statements.size() == items.items().size()
-                ? new Command.Transaction(statements)
-                : null;
+        return complete ? new Command.Transaction(statements) : null;
     }
 
-    /** Whether statements use one object both as a list and as a number. */
-    private static boolean mixes(Statement statement, List<Statement> before) {
-        return statement.writes()
-                && before.stream()
-                        .filter(other -> other.writes() && other.about().equals(statement.about()))
-                        .anyMatch(other -> other instanceof Statement.Append
-                                != statement instanceof Statement.Append);
+    /** Reports {@code a-=5}, unless the script has read an object whose name ends like this. */
+    private void refuseMinusEquals(Tree.Scalar item, Statement write) {
+        if (write.target().endsWith("-") && !everRead.contains(write.target())) {
+            String operator = operator(String.valueOf(item.text()));
+            if (!operator.isEmpty()) {
+                problems.addUnlessLenient(item.place(), operator);
+            }
+        }
+    }
+
+    /**
+     * Reports an object that is used both as a list and as a number.
+     *
+     * @param writes as {@link #firstWrites}, for this transaction
+     */
+    private void refuseMixing(Tree item, Statement write, Map<String, Statement> writes) {
+        boolean within = mixes(write, writes);
+        boolean between = mixes(write, firstWrites);
+        if (within || between) {
+            String text = "'" + write.text() + "' takes " + write.target()
+                    + " for another kind of object than a statement before;"
+                    + " expected either append, or write and add";
+            if (within) {
+                problems.add(item.place(), text);
+            } else {
+                problems.addUnlessLenient(item.place(), text);
+            }
+        }
+    }
+
+    private static boolean mixes(Statement write, Map<String, Statement> earlier) {
+        Statement first = earlier.computeIfAbsent(write.target(), unused -> write);
+        return (first instanceof Statement.Append) != (write instanceof Statement.Append);
     }
 
     private static Statement statement(String text) throws Malformed {
-        String[] words = text.strip().split("\\s+", 2);
+        String[] words = SPACES.split(text.strip(), 2);
         String rest = words.length > 1 ? words[1] : "";
         return switch (words[0]) {
             case "read" ->
@@ -106,12 +166,47 @@ final class StatementReader {
 
     private static Assignment assignment(String text, String rest, String example)
             throws Malformed {
-        Matcher matcher = ASSIGNMENT.matcher(rest);
-        if (!matcher.matches()) {
+        int sign = rest.indexOf('=');
+        String key = sign < 0 ? "" : rest.substring(0, sign).strip();
+        String value = rest.substring(sign + 1).strip();
+        // A name may end with a hyphen, so a-=5 can be read; see refuseMinusEquals.
+        String operator =
+                NAME.matcher(key).matches() && !value.startsWith("=") ? "" : operator(text);
+        if (!operator.isEmpty()) {
+            throw new Malformed(operator);
+        }
+        if (key.isEmpty() || value.isEmpty()) {
             throw new Malformed(
                     Text.quoted(text) + " has no value; expected for example " + example);
         }
-        return new Assignment(Names.key(matcher.group(1)), matcher.group(2));
+        return new Assignment(Names.key(key), value);
+    }
+
+    /** The message for a statement with an operator of another language; empty if it has none. */
+    private static String operator(String text) {
+        String[] words = SPACES.split(text.strip(), 2);
+        Matcher found = OPERATOR.matcher(words[words.length - 1]);
+        if (!found.matches()) {
+            return "";
+        }
+        String key = found.group(1);
+        boolean step = found.group(4) != null;
+        String sign = step ? found.group(4).substring(1) : found.group(2);
+        String by = step ? "1" : found.group(3).matches("\\d{1,13}") ? found.group(3) : "5";
+        boolean sum = sign.equals("+") || sign.equals("-");
+        String plain = words[0] + " " + key + "=";
+        String expected;
+        if (words[0].equals("append") || sign.equals(":") || sign.equals("=")) {
+            expected = plain + by;
+        } else if (!sum) {
+            expected = "a number, or a sum such as write " + key + "=" + key + "+5";
+        } else if (words[0].equals("add")) {
+            expected = plain + (sign.equals("-") ? "-" : "") + by;
+        } else {
+            expected = plain + key + sign + by;
+        }
+        return Text.quoted(text) + " has the operator " + (step ? found.group(4) : sign + "=")
+                + ", which statements do not have; expected " + expected;
     }
 
     /** {@code write b=5}, or {@code write b=b-5}. */
@@ -123,10 +218,15 @@ final class StatementReader {
                 return new Statement.Change(write.key, change.group(1).equals("-") ? -by : by);
             }
         }
-        if (!write.value.matches("[+-]?\\d+") && write.value.matches("\\w+\\s*[+-]\\s*\\d+")) {
+        if (OTHER_SUM.matcher(write.value).matches()) {
             throw new Malformed(
                     Text.quoted(write.value) + " is computed from another object; expected "
                             + write.key + "=" + write.key + "-5, or a number");
+        }
+        if (!Quantities.looksNumeric(write.value)
+                && COMPUTED.matcher(write.value).matches()) {
+            throw new Malformed(Text.quoted(write.value) + " is not a whole number; expected a"
+                    + " number, or a sum such as " + write.key + "=" + write.key + "-5");
         }
         return new Statement.Write(write.key, number(write.value));
     }

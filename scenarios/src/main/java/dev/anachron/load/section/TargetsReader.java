@@ -17,20 +17,24 @@ final class TargetsReader {
     private static final String REGION = "region:";
     private static final String ALL = "all";
 
+    private static final List<String> OF_NODES =
+            Targets.ROLES.stream().filter(role -> !role.equals(Targets.CLIENTS)).toList();
+
     private final Problems problems;
     private final Parties parties;
 
-    TargetsReader(Problems problems, Parties parties) {
+    /** Whether the fault has a trigger, so that {@code it} means a node. */
+    private final boolean triggered;
+
+    TargetsReader(Problems problems, Parties parties, boolean triggered) {
         this.problems = problems;
         this.parties = parties;
+        this.triggered = triggered;
     }
 
     /** Targets of a fault on nodes. */
     List<String> nodes(Tree tree) {
-        List<String> roles = Targets.ROLES.stream()
-                .filter(role -> !role.equals(Targets.CLIENTS))
-                .toList();
-        return read(tree, parties.nodes(), roles);
+        return read(tree, parties.nodes(), OF_NODES);
     }
 
     /** Targets of a fault on messages. */
@@ -95,8 +99,7 @@ final class TargetsReader {
                                     .collect(Collectors.joining(", ")));
             return List.of();
         }
-        List<String> known = Stream.concat(possible.stream(), roles.stream()).toList();
-        if (known.contains(text)) {
+        if (possible.contains(text) || roles.contains(text)) {
             return List.of(text);
         }
         if (parties.groups().containsKey(text) && possible.containsAll(parties.members(text))) {
@@ -109,8 +112,19 @@ final class TargetsReader {
             problems.add(
                     word.place(),
                     "'" + text + "' " + what + "; expected a node, since this fault befalls nodes");
+        } else if (text.equals(Targets.IT)) {
+            if (triggered) {
+                return List.of(text);
+            }
+            problems.add(
+                    word.place(),
+                    "'it' is the node that had the event of 'when', and there is none here; expected a name, or 'it' as the target of a fault with 'when'");
         } else if (parties.certain()) {
-            problems.unknown(word.place(), "target", text, known);
+            problems.unknown(
+                    word.place(),
+                    "target",
+                    text,
+                    Stream.concat(possible.stream(), roles.stream()).toList());
         }
         return List.of();
     }

@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Measure;
 import dev.anachron.load.Nearest;
@@ -48,7 +49,7 @@ public final class ToldReader {
 
     private static final Pattern BLANK = Pattern.compile("\\{([^{}]*)\\}");
     private static final Pattern CONTENT =
-            Pattern.compile("\\s*(\\S+)(?:\\s+of\\s+(\\S+))?(?:\\s+(.*?))?\\s*");
+            Pattern.compile("\\s*(\\S+)(?:\\s+of\\s+(\\S+))?(?:\\s++((?:.*\\S)?))?\\s*");
 
     private static final Pattern VARIANT_LAST =
             Pattern.compile("(.*\\s|)(?:of|in|with|for)\\s+(\\S+)");
@@ -91,6 +92,23 @@ public final class ToldReader {
     private void keep(@Nullable Question question, List<Question> kept) {
         if (question != null && ran(question)) {
             kept.add(question);
+        }
+    }
+
+    /** Reports the questions about a variant that come after the end of its run, so that no reader sees them. */
+    public void checkMoments(String variant, long durationNanos, Problems ofVariant) {
+        for (Tree item : items(QUESTIONS)) {
+            Question question = question(item);
+            if (question != null
+                    && question.variant().equals(own(variant))
+                    && question.atNanos() > durationNanos
+                    && item instanceof Mapping keys
+                    && keys.value("at") instanceof Tree.Scalar at) {
+                ofVariant.addUnlessLenient(
+                        at.place(),
+                        "this is after the end of the run; expected at most its duration of "
+                                + SimTime.span(durationNanos));
+            }
         }
     }
 

@@ -10,11 +10,8 @@ import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.Version;
-import dev.anachron.spi.Demand;
-import dev.anachron.spi.Deployment;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Protocol.Objection;
-import dev.anachron.spi.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -83,29 +80,25 @@ final class VersionsReader {
             if (version == null) {
                 continue;
             }
-            List<Objection> own =
-                    new ArrayList<>(objections(cluster, version.protocol(), version.settings()));
-            own.removeAll(objections(cluster, cluster.protocol(), cluster.settings()));
+            List<Objection> own = new ArrayList<>(ClusterReader.objections(cluster.as(version)));
+            own.removeAll(ClusterReader.objections(cluster));
             if (version.protocol().name().equals(cluster.protocol().name())) {
                 own.addAll(cluster.protocol()
                         .incompatibilities(cluster.settings(), version.settings()));
             }
             for (Objection objection : own) {
-                problems.addUnlessLenient(
+                report(
+                        entry.key(),
                         place(entry, objection.setting()),
-                        "in the version '" + entry.key() + "', " + objection.expected());
+                        objection.expected(),
+                        problems);
             }
         }
     }
 
-    private static List<Objection> objections(
-            Cluster cluster, Protocol protocol, Settings settings) {
-        return cluster.shards().all().stream()
-                .map(cluster::deployment)
-                .map(shard -> new Deployment(shard.nodes(), shard.regions(), settings))
-                .flatMap(shard -> protocol.objections(shard, new Demand.Run()).stream())
-                .distinct()
-                .toList();
+    /** Reports a problem that only a version has. Earlier releases did not look for these. */
+    static void report(String version, Place place, String text, Problems problems) {
+        problems.addUnlessLenient(place, "in the version '" + version + "', " + text);
     }
 
     private static Place place(Tree.Entry version, String setting) {

@@ -4,6 +4,7 @@ import dev.anachron.load.Problem;
 import dev.anachron.load.nemesis.ResolvedNemesis;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.SetupReader;
+import dev.anachron.load.section.UnusedSettings;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.yaml.Place;
@@ -34,6 +35,16 @@ public record VariantContent(
      * gets that protocol.
      */
     public static VariantContent of(
+            Mapping tree, long seed, Catalogues catalogues, Problems problems) {
+        VariantContent content = withoutNotices(tree, seed, catalogues, problems);
+        if (content.setup != null && problems.isEmpty()) {
+            UnusedSettings.find(tree, content.setup, problems);
+        }
+        return content;
+    }
+
+    /** As {@link #of}, but does not look for settings without an effect. */
+    public static VariantContent withoutNotices(
             Mapping tree, long seed, Catalogues catalogues, Problems problems) {
         Problems today = new Problems();
         VariantContent content = read(SystemInPlace.of(tree, today), seed, catalogues, today);

@@ -20,9 +20,6 @@ import java.util.Set;
  * reported once. Other problems name their variants, unless their place is within the variant.
  */
 public final class VariantProblems {
-    /** More problems at a time are of no use. */
-    private static final int AT_MOST = 100;
-
     private static final Comparator<Problem> IN_FILE_ORDER =
             Comparator.comparingInt(Problem::line).thenComparingInt(Problem::column);
 
@@ -47,16 +44,8 @@ public final class VariantProblems {
         if (all.isEmpty()) {
             return;
         }
-        List<Problem> sorted =
-                new ArrayList<>(all.stream().sorted(IN_FILE_ORDER).toList());
-        if (sorted.size() > AT_MOST) {
-            Problem last = sorted.get(AT_MOST - 1);
-            int more = sorted.size() - AT_MOST;
-            sorted = new ArrayList<>(sorted.subList(0, AT_MOST));
-            sorted.add(new Problem(
-                    last.file(), last.line(), last.column(), "and " + more + " more problems"));
-        }
-        throw new InvalidScenarioException(sorted);
+        throw new InvalidScenarioException(
+                Problems.first(all.stream().sorted(IN_FILE_ORDER).toList()));
     }
 
     private Problem named(Problem problem, List<Plan> plans) {

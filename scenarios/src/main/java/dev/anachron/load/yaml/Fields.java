@@ -16,7 +16,11 @@ public final class Fields {
     private final Mapping mapping;
     private final Problems problems;
 
-    private Fields(Mapping mapping, Problems problems) {
+    /** Whether a key was reported as unknown. */
+    private final boolean hasUnknownKey;
+
+    private Fields(Mapping mapping, boolean hasUnknownKey, Problems problems) {
+        this.hasUnknownKey = hasUnknownKey;
         this.mapping = mapping;
         this.problems = problems;
     }
@@ -42,12 +46,14 @@ public final class Fields {
                                     : "; expected a map " + example));
             return null;
         }
+        boolean hasUnknownKey = false;
         for (Entry entry : mapping.entries()) {
             if (!keys.contains(entry.key())) {
                 problems.unknown(entry.place(), "key", entry.key(), keys);
+                hasUnknownKey = true;
             }
         }
-        return new Fields(mapping, problems);
+        return new Fields(mapping, hasUnknownKey, problems);
     }
 
     /** As {@link #of}, for a section that may be missing. It has no fields then. */
@@ -58,7 +64,7 @@ public final class Fields {
 
     /** No fields, so that each has its default. */
     public static Fields none(Problems problems) {
-        return new Fields(new Mapping(new Place("", 1, 1), List.of()), problems);
+        return new Fields(new Mapping(new Place("", 1, 1), List.of()), false, problems);
     }
 
     public Problems problems() {
@@ -67,6 +73,16 @@ public final class Fields {
 
     public Place place() {
         return mapping.place();
+    }
+
+    /**
+     * Reports that something is missing, unless an unknown key was reported, which was probably
+     * meant to be it.
+     */
+    public void missing(Place place, String text) {
+        if (!hasUnknownKey) {
+            problems.add(place, text);
+        }
     }
 
     public Mapping mapping() {
@@ -90,7 +106,7 @@ public final class Fields {
     public Tree need(String key, String example) {
         Tree value = find(key);
         if (value == null) {
-            problems.add(
+            missing(
                     placeOf(key),
                     "'" + key + "' is missing; expected for example " + key + ": " + example);
         }
@@ -128,8 +144,28 @@ public final class Fields {
             }
         }
         problems.add(
-                tree.place(), "this is " + tree.kind() + "; expected a single value" + range(tree));
+                tree.place(),
+                "this is " + tree.kind() + "; expected a single value" + range(tree)
+                        + quotes(tree));
         return null;
+    }
+
+    /** A hint for a text that YAML has read as a map with one key. */
+    private static String quotes(Tree tree) {
+        if (!(tree instanceof Mapping map) || map.entries().size() != 1) {
+            return "";
+        }
+        Entry entry = map.entries().get(0);
+        if (!(entry.value() instanceof Scalar value)) {
+            return "";
+        }
+        if (value.text() == null) {
+            return "; put quotes around a text that begins with { or ends with a colon";
+        }
+        String text = entry.key() + ": " + value.text();
+        return text.matches("[a-z][\\w.-]*: \\S+")
+                ? ""
+                : "; " + UnquotedText.advice("with a colon", text);
     }
 
     /** A hint for a list of two numbers, which may be meant as a range. */

@@ -3,19 +3,32 @@ package dev.anachron.load.yaml;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Nearest;
 import dev.anachron.load.Problem;
-
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Collects problems and notices, so that reading can continue after each. */
 public final class Problems {
+    /** More problems at a time are of no use. */
+    private static final int AT_MOST = 100;
+
     private final Set<Problem> found = new LinkedHashSet<>();
     private final Set<Problem> notices = new LinkedHashSet<>();
     /** The problems among those found that a lenient scenario may have. */
     private final Set<Problem> tolerable = new LinkedHashSet<>();
+
+    /** The notices about keys without effect, and the keys that have one in some variant. */
+    private final Map<WrittenKey, String> unused = new LinkedHashMap<>();
+
+    private final Set<WrittenKey> used = new LinkedHashSet<>();
+
+    /** All keys of one {@code --set} have the same place, so the name is needed, too. */
+    private record WrittenKey(Place place, String name) {}
 
     public void add(Place place, String text) {
         found.add(new Problem(place.file(), place.line(), place.column(), text));
@@ -37,6 +50,30 @@ public final class Problems {
         tolerable.add(new Problem(place.file(), place.line(), place.column(), text));
     }
 
+    /**
+     * Records whether a key has an effect in one variant. It gets a notice if it has none in any.
+     *
+     * @param reason why it has none; null if it has one
+     */
+    public void effect(Tree.Entry entry, @Nullable String reason) {
+        WrittenKey key = new WrittenKey(entry.place(), entry.key());
+        if (reason == null) {
+            used.add(key);
+        } else {
+            unused.putIfAbsent(key, Text.quoted(entry.key()) + " has no effect: " + reason);
+        }
+    }
+
+    /** Whether a key has had no effect so far. */
+    public boolean hasUnusedKeys() {
+        return !used.containsAll(unused.keySet());
+    }
+
+    /** Takes over the keys that have an effect in another variant. */
+    public void addUsedKeysOf(Problems others) {
+        used.addAll(others.used);
+    }
+
     /** Whether a lenient scenario may have all problems that were found. */
     public boolean isTolerable() {
         return tolerable.containsAll(found);
@@ -56,11 +93,20 @@ public final class Problems {
 
     public void addNoticesOf(Problems others) {
         notices.addAll(others.notices);
+        others.unused.forEach(unused::putIfAbsent);
+        addUsedKeysOf(others);
     }
 
     /** The notices as {@code file:line:column: notice: text}. */
     public List<String> notices() {
-        return notices.stream()
+        Set<Problem> all = new LinkedHashSet<>(notices);
+        unused.forEach((key, text) -> {
+            if (!used.contains(key)) {
+                Place place = key.place();
+                all.add(new Problem(place.file(), place.line(), place.column(), text));
+            }
+        });
+        return all.stream()
                 .map(one ->
                         new Place(one.file(), one.line(), one.column()) + ": notice: " + one.text())
                 .toList();
@@ -104,7 +150,19 @@ public final class Problems {
 
     public void throwIfAny() throws InvalidScenarioException {
         if (!found.isEmpty()) {
-            throw new InvalidScenarioException(new ArrayList<>(found));
+            throw new InvalidScenarioException(first(new ArrayList<>(found)));
         }
+    }
+
+    /** The first problems, and the number of the others. */
+    public static List<Problem> first(List<Problem> all) {
+        if (all.size() <= AT_MOST) {
+            return all;
+        }
+        List<Problem> first = new ArrayList<>(all.subList(0, AT_MOST));
+        Problem last = first.get(AT_MOST - 1);
+        String more = "and " + (all.size() - AT_MOST) + " more problems";
+        first.add(new Problem(last.file(), last.line(), last.column(), more));
+        return first;
     }
 }

@@ -51,7 +51,12 @@ public final class Quantities {
             new TreeMap<>(Map.of("B", 1L, "KB", 1_000L, "MB", 1_000_000L, "GB", 1_000_000_000L));
     private static final BigDecimal LARGEST_RATE = new BigDecimal(1_000_000);
 
+    private static final Pattern NUMERIC =
+            Pattern.compile("[+-]?[\\d.,][\\d\\s_,'.]*+(?:(?:#|//).*)?");
+
     private record Quantity(BigDecimal number, String unit) {}
+
+    private static final int PLAIN_DIGITS = 12;
 
     private Quantities() {}
 
@@ -90,6 +95,29 @@ public final class Quantities {
 
     /** Nanoseconds from {@code -5ms}. */
     public static long signedDuration(String text) throws Malformed {
+        long plain = plainDuration(text);
+        return plain >= 0 ? plain : anyDuration(text);
+    }
+
+    /** Reads the usual form, a few digits and a unit, since searches read millions of these; -1 for any other. */
+    private static long plainDuration(String text) {
+        int digits = 0;
+        long number = 0;
+        for (;
+                digits < text.length()
+                        && digits < PLAIN_DIGITS
+                        && text.charAt(digits) >= '0'
+                        && text.charAt(digits) <= '9';
+                digits++) {
+            number = 10 * number + text.charAt(digits) - '0';
+        }
+        Long unit = digits == 0 || (digits > 1 && text.charAt(0) == '0')
+                ? null
+                : NANOS.get(text.substring(digits));
+        return unit == null || number > SimTime.LAST / unit ? -1 : number * unit;
+    }
+
+    private static long anyDuration(String text) throws Malformed {
         Quantity quantity = split(text, "a duration with its unit, for example 150ms");
         if (quantity.unit().isEmpty()) {
             throw new Malformed(Text.quoted(text)
@@ -251,6 +279,11 @@ public final class Quantities {
         return bytes;
     }
 
+    /** Whether a text is meant as a number, even if it is a malformed one. */
+    public static boolean looksNumeric(String text) {
+        return NUMERIC.matcher(text).matches();
+    }
+
     /** A whole number. */
     public static long whole(String text) throws Malformed {
         if (!WHOLE.matcher(text).matches()) {
@@ -317,9 +350,11 @@ public final class Quantities {
     private static Quantity split(String text, String expected) throws Malformed {
         Matcher matcher = QUANTITY.matcher(text.strip());
         // A digit, a sign or a separator here would continue a malformed number: 007, 1_000.
-        boolean readable = matcher.matches() && !matcher.group(2).matches("[0-9.,_+-].*");
+        boolean readable = matcher.matches()
+                && (matcher.group(2).isEmpty()
+                        || "0123456789.,_+-".indexOf(matcher.group(2).charAt(0)) < 0);
         Matcher comma = COMMA.matcher(text.strip());
-        if (comma.matches()) {
+        if (text.indexOf(',') >= 0 && comma.matches()) {
             String point = comma.group(1) + "." + comma.group(2) + comma.group(3);
             String none = comma.group(1) + comma.group(2) + comma.group(3);
             throw new Malformed(Text.quoted(text) + " has a comma; expected " + point

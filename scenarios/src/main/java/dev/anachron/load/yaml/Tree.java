@@ -11,8 +11,17 @@ public sealed interface Tree {
     /** The kind of the value, for messages. */
     String kind();
 
-    /** A single value as written; null for an empty one. */
-    record Scalar(Place place, @Nullable String text) implements Tree {
+    /**
+     * A single value as written.
+     *
+     * @param text null for an empty value
+     * @param quotedNumber whether it looks like a number, and is a text only because of its quotes
+     */
+    record Scalar(Place place, @Nullable String text, boolean quotedNumber) implements Tree {
+        public Scalar(Place place, @Nullable String text) {
+            this(place, text, false);
+        }
+
         @Override
         public String kind() {
             return text == null ? "empty" : "the single value " + Text.quoted(text);

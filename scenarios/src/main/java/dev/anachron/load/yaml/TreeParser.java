@@ -1,13 +1,15 @@
 package dev.anachron.load.yaml;
 
+import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
+import dev.anachron.load.yaml.KeyPath.Role;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.text.Garbled;
-import dev.anachron.text.Lookalikes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -26,8 +28,20 @@ public final class TreeParser {
     public static final int LARGEST = 1_000_000;
 
     private static final int DEEPEST = 40;
-    /** Keys with text for readers, which keeps every character. */
-    private static final List<String> PROSE = List.of("question", "story", "base-story", "source");
+    private static final int KEYS_AT_MOST = 5_000;
+    /** The greatest number of characters in a text, and in any other key or value. */
+    private static final int LONGEST_TEXT = 100_000;
+
+    private static final int LONGEST_WORD = 2_000;
+
+    /** The part of a line that a message may look at. */
+    private static final int REST = 200;
+
+    /** What follows a text if its author did not mean a comment. */
+    private static final Pattern NO_COMMENT = Pattern.compile(" +#(?:[^\\s#]| \\d).*");
+
+    /** A key that has no space after its colon, which has a message of its own. */
+    private static final Pattern TIGHT = Pattern.compile("[\\w.-]+:\\S.*");
 
     private static final YAMLFactory FACTORY = YAMLFactory.builder().build();
 
@@ -36,66 +50,98 @@ public final class TreeParser {
     private final Problems problems;
     private final YAMLParser parser;
 
+    /** The parser counts its offsets in code points. */
+    private final int[] characters;
+
+    /** Whether a key or a value suggests that characters of the syntax were replaced. */
+    private boolean damaged;
+
     private TreeParser(Source source, @Nullable Place fixed, Problems problems, YAMLParser parser) {
         this.source = source;
         this.fixed = fixed;
         this.problems = problems;
         this.parser = parser;
+        this.characters = source.text().codePoints().toArray();
     }
 
     /** The tree of a file; null if there is a problem. */
     public static @Nullable Tree parse(Source source, Problems problems) {
-        return parse(source, null, false, problems);
-    }
-
-    /** The tree of a value on the command line. All its parts have the same place. */
-    public static @Nullable Tree parseOption(String value, Place place, Problems problems) {
-        return parse(new Source(place.file(), value), place, true, problems);
+        return parse(source, null, KeyPath.TOP, problems);
     }
 
     /**
-     * The tree of a value that was typed or copied from a page. Text for readers stays as it is.
+     * The keys of a file.
+     *
+     * @param expected the expected content, for messages
+     * @throws InvalidScenarioException if there is any problem
+     */
+    public static Tree.Mapping parseFile(Source source, String expected, Problems problems)
+            throws InvalidScenarioException {
+        Tree tree = parse(source, problems);
+        problems.throwIfAny();
+        if (tree instanceof Tree.Mapping mapping) {
+            return mapping;
+        }
+        String kind = tree == null || tree.isNothing() ? "empty" : tree.kind();
+        Place start = tree == null ? new Place(source.name(), 1, 1) : tree.place();
+        problems.add(start, "the file is " + kind + "; expected " + expected);
+        throw new InvalidScenarioException(new ArrayList<>(problems.all()));
+    }
+
+    /** The tree of a value that no user has typed. All its parts have the same place. */
+    public static @Nullable Tree parseOption(String value, Place place, Problems problems) {
+        return parse(new Source(place.file(), value), place, KeyPath.EXACT, problems);
+    }
+
+    /**
+     * As {@link #parseOption}, for what a user gives as the value of a path.
      */
     public static @Nullable Tree parseTyped(
             String path, String value, Place place, Problems problems) {
-        return parse(new Source(place.file(), value), place, isProse(path), problems);
+        return parse(new Source(place.file(), value), place, KeyPath.TOP.below(path), problems);
     }
 
-    /** Whether the last key of the path has text for readers. */
-    private static boolean isProse(String path) {
-        return PROSE.contains(path.substring(path.lastIndexOf('.') + 1));
-    }
-
+    /** Reads the text as it is, and with repaired syntax only if it would be refused that way. */
     private static @Nullable Tree parse(
-            Source given, @Nullable Place fixed, boolean exact, Problems problems) {
-        String text = exact ? given.text() : Typing.plain(given.text());
-        Source source = new Source(given.name(), text, given.file());
-        if (!readable(source, fixed, problems)) {
-            return null;
-        }
-        Problems own = new Problems();
-        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), source.text())) {
-            Tree tree = new TreeParser(source, fixed, own, (YAMLParser) parser).document(exact);
-            problems.addAll(own);
-            return own.isEmpty() ? tree : null;
-        } catch (JacksonException e) {
-            // Problems found before the syntax error are reported, too.
-            problems.addAll(own);
-            report(e, source, fixed, problems);
-            return null;
-        }
-    }
-
-    /** Checks the size and the characters, since the parser reports these without a place. */
-    private static boolean readable(Source source, @Nullable Place fixed, Problems problems) {
+            Source source, @Nullable Place fixed, KeyPath keys, Problems problems) {
         String text = source.text();
         if (text.length() > LARGEST) {
-            Place start = fixed != null ? fixed : new Place(source.name(), 1, 1);
             problems.add(
-                    start,
+                    fixed != null ? fixed : new Place(source.name(), 1, 1),
                     "the file has " + text.length() + " characters; expected at most " + LARGEST);
-            return false;
+            return null;
         }
+        Attempt attempt = attempt(source, fixed, keys);
+        String repaired = attempt.tree == null || attempt.damaged ? Typing.plain(text) : text;
+        if (!repaired.equals(text)) {
+            attempt = attempt(new Source(source.name(), repaired), fixed, keys);
+        }
+        problems.addAll(attempt.problems);
+        return attempt.tree;
+    }
+
+    private record Attempt(@Nullable Tree tree, boolean damaged, Problems problems) {}
+
+    private static Attempt attempt(Source source, @Nullable Place fixed, KeyPath keys) {
+        Problems problems = new Problems();
+        if (!readable(source, fixed, problems)) {
+            return new Attempt(null, false, problems);
+        }
+        try (JsonParser parser = FACTORY.createParser(
+                ObjectReadContext.empty(), new WholeCharacters(source.text()))) {
+            TreeParser reader = new TreeParser(source, fixed, problems, (YAMLParser) parser);
+            Tree tree = reader.document(keys);
+            return new Attempt(problems.isEmpty() ? tree : null, reader.damaged, problems);
+        } catch (JacksonException e) {
+            // Problems found before the syntax error are reported, too.
+            report(e, source, fixed, problems);
+            return new Attempt(null, false, problems);
+        }
+    }
+
+    /** Checks the characters, since the parser reports these without a place. */
+    private static boolean readable(Source source, @Nullable Place fixed, Problems problems) {
+        String text = source.text();
         int line = 1;
         int column = 1;
         boolean intact = true; // one notice is enough for all garbled characters
@@ -155,12 +201,12 @@ public final class TreeParser {
 
     // Reading the tokens
 
-    private @Nullable Tree document(boolean exact) {
+    private @Nullable Tree document(KeyPath keys) {
         JsonToken first = parser.nextToken();
         if (first == null) {
             return new Tree.Scalar(here(), null);
         }
-        Tree tree = value(first, 0, exact);
+        Tree tree = value(first, 0, keys);
         if (tree != null && parser.nextToken() != null) {
             problems.add(here(), "a second document starts here; expected one document in a file");
             return null;
@@ -169,38 +215,124 @@ public final class TreeParser {
     }
 
     /** The value that starts at this token; null if reading cannot continue. */
-    private @Nullable Tree value(JsonToken token, int depth, boolean exact) {
+    private @Nullable Tree value(JsonToken token, int depth, KeyPath keys) {
         Place place = here();
         if (depth > DEEPEST) {
             problems.add(place, "nested too deeply; expected at most " + DEEPEST + " levels");
             return null;
         }
+        boolean single = token != JsonToken.START_OBJECT && token != JsonToken.START_ARRAY;
+        if (single && keys.role() != Role.WORD && beginsWith("*&!")) {
+            String text = writtenFrom(start());
+            problems.add(place, UnquotedText.advice("that begins with " + text.charAt(0), text));
+            return null;
+        }
         refuseSpecialities(place);
         if (token == JsonToken.START_OBJECT) {
-            return mapping(place, depth, exact);
+            return mapping(place, depth, keys);
         }
         if (token == JsonToken.START_ARRAY) {
-            return items(place, depth, exact);
+            return items(place, depth, keys);
         }
-        if (token == JsonToken.VALUE_NULL) {
-            return new Tree.Scalar(place, null);
-        }
-        String text = exact ? parser.getString() : Lookalikes.meant(parser.getString());
-        refuseControls(place, text);
-        // Between commas, the parser reports an empty value as an empty text.
-        return new Tree.Scalar(place, text.isEmpty() ? null : text);
+        return scalar(place, token == JsonToken.VALUE_NULL ? "" : parser.getString(), keys);
     }
 
-    private @Nullable Tree mapping(Place place, int depth, boolean exact) {
+    private @Nullable Tree scalar(Place place, String written, KeyPath keys) {
+        Role role = keys.role();
+        if (!fits(place, written, role == Role.WORD ? LONGEST_WORD : LONGEST_TEXT)) {
+            return null;
+        }
+        boolean quoted = isQuoted();
+        boolean word = keys.isWord(written, quoted);
+        boolean number =
+                role == Role.VALUE && !quoted && Quantities.looksNumeric(Typing.word(written));
+        String text = word || number ? word(written) : written;
+        if (!quoted && !word && !number) {
+            checkUnquoted(place, text, keys);
+        }
+        refuseControls(place, text);
+        return new Tree.Scalar(
+                place,
+                text.isEmpty() ? null : text,
+                role == Role.VALUE && quoted && Quantities.looksNumeric(text));
+    }
+
+    /** The name or quantity at this token, as it was meant. */
+    private String word(String written) {
+        damaged |= !isQuoted() && Typing.hasDamagedSyntax(written);
+        return Typing.word(written);
+    }
+
+    /** Gives a notice if a text without quotes is not what its author may have meant. */
+    private void checkUnquoted(Place place, String text, KeyPath keys) {
+        boolean opens = !text.isEmpty() && Typing.isTypographicQuote(text.charAt(0));
+        if (opens && text.chars().skip(1).noneMatch(Typing::isTypographicQuote)) {
+            damaged = true; // YAML has ended the text between its quotes
+        } else if (opens
+                && keys.role() == Role.VALUE
+                && Typing.isTypographicQuote(text.charAt(text.length() - 1))) {
+            problems.notice(
+                    place,
+                    "the typographic quotes of " + Text.quoted(text)
+                            + " are part of the value; to quote it, write \"");
+        }
+        String rest = restOfLine((int) parser.currentLocation().getCharOffset());
+        // A question that is cut off lacks its question mark, which has a notice of its own.
+        if (NO_COMMENT.matcher(rest).matches() && !keys.key().equals("question")) {
+            problems.notice(
+                    place,
+                    Text.quoted(rest.strip()) + " is a comment; "
+                            + UnquotedText.advice("with a #", (text + rest).strip()));
+        }
+    }
+
+    private boolean fits(Place place, String text, int longest) {
+        if (text.length() > longest) {
+            problems.add(
+                    place,
+                    Text.quoted(text) + " has " + text.length() + " characters; expected at most "
+                            + longest);
+        }
+        return text.length() <= longest;
+    }
+
+    private @Nullable Tree mapping(Place place, int depth, KeyPath keys) {
         Map<String, Entry> entries = new LinkedHashMap<>();
+        boolean braces = beginsWith("{");
+        Tree lastText = null;
+        int lastStart = 0;
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             Place keyPlace = here();
-            String key = exact ? parser.currentName() : Lookalikes.meant(parser.currentName());
+            if (!fits(keyPlace, parser.currentName(), LONGEST_WORD)) {
+                return null;
+            }
+            if (entries.size() == KEYS_AT_MOST) {
+                problems.add(
+                        keyPlace, "too many keys in one map; expected at most " + KEYS_AT_MOST);
+                return null;
+            }
+            String written = parser.currentName();
+            String key = keys.equals(KeyPath.EXACT) ? written : word(written);
+            if (lastText != null && continuesText(key)) {
+                problems.add(
+                        lastText.place(),
+                        UnquotedText.advice("with a comma", writtenFrom(lastStart)));
+                return null;
+            }
             refuseControls(keyPlace, key);
-            Tree value = value(parser.nextToken(), depth + 1, exact || PROSE.contains(key));
+            KeyPath below = keys.below(key);
+            Tree value = value(parser.nextToken(), depth + 1, below);
             if (value == null) {
                 return null;
             }
+            boolean text = braces
+                    && !keys.equals(KeyPath.EXACT)
+                    && below.role() != Role.WORD
+                    && value instanceof Tree.Scalar
+                    && !value.isNothing()
+                    && !isQuoted();
+            lastText = text ? value : null;
+            lastStart = start();
             Entry earlier = entries.putIfAbsent(key, new Entry(keyPlace, key, value));
             if (earlier != null) {
                 problems.add(
@@ -212,11 +344,19 @@ public final class TreeParser {
         return new Tree.Mapping(place, new ArrayList<>(entries.values()));
     }
 
-    private @Nullable Tree items(Place place, int depth, boolean exact) {
+    /** Whether the key at this token is rather what follows a comma in a text. */
+    private boolean continuesText(String key) {
+        String rest = restOfLine((int) parser.currentLocation().getCharOffset());
+        // A path or the name of a link may have spaces, too.
+        boolean words = !isQuoted() && key.contains(" ") && !key.matches(".*[.>→-].*");
+        return !TIGHT.matcher(key).matches() && (words || !rest.stripLeading().startsWith(":"));
+    }
+
+    private @Nullable Tree items(Place place, int depth, KeyPath keys) {
         List<Tree> items = new ArrayList<>();
         JsonToken token = parser.nextToken();
         while (token != JsonToken.END_ARRAY) {
-            Tree item = value(token, depth + 1, exact);
+            Tree item = value(token, depth + 1, keys);
             if (item == null) {
                 return null;
             }
@@ -256,5 +396,38 @@ public final class TreeParser {
                 source.name(),
                 Math.max(1, location.getLineNr()),
                 Math.max(1, location.getColumnNr()));
+    }
+
+    // The characters of the source, for what the tokens do not tell
+
+    private int start() {
+        return (int) parser.currentTokenLocation().getCharOffset();
+    }
+
+    private boolean beginsWith(String signs) {
+        int start = start();
+        return start >= 0 && start < characters.length && signs.indexOf(characters[start]) >= 0;
+    }
+
+    /** Whether the value at this token is in quotes or is a block of lines. */
+    private boolean isQuoted() {
+        return beginsWith("\"'|>");
+    }
+
+    private String restOfLine(int offset) {
+        StringBuilder rest = new StringBuilder();
+        int end = Math.min(characters.length, offset + REST);
+        for (int i = Math.max(0, offset); i < end; i++) {
+            if (characters[i] == '\n' || characters[i] == '\r') {
+                break;
+            }
+            rest.appendCodePoint(characters[i]);
+        }
+        return rest.toString();
+    }
+
+    /** The text that its author probably meant to begin at an offset. */
+    private String writtenFrom(int offset) {
+        return UnquotedText.withinBraces(restOfLine(offset));
     }
 }

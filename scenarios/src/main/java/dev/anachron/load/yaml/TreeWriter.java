@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class TreeWriter {
     private static final int WIDTH = 96;
     private static final Pattern PLAIN =
-            Pattern.compile("(?:[A-Za-z0-9_/+.]|-(?=[A-Za-z0-9]))[A-Za-z0-9_/+%.\\->→]*"
-                    + "(?: [A-Za-z0-9_/+%.\\->→]+)*");
+            Pattern.compile("(?:[A-Za-z0-9_/+.]|-(?=[A-Za-z0-9]))[A-Za-z0-9_/+%.\\->→ ]*");
 
     private final StringBuilder out = new StringBuilder();
 
@@ -40,8 +39,9 @@ public final class TreeWriter {
                     .map(TreeWriter::flow)
                     .collect(Collectors.joining(", ", "[", "]"));
         }
-        String text = ((Tree.Scalar) tree).text();
-        return text == null ? "null" : quoted(text);
+        Tree.Scalar scalar = (Tree.Scalar) tree;
+        String text = scalar.text();
+        return text == null ? "null" : scalar.quotedNumber() ? inQuotes(text) : quoted(text);
     }
 
     private void mapping(Tree.Mapping mapping, int indent) {
@@ -122,11 +122,14 @@ public final class TreeWriter {
     private static String quoted(String text) {
         boolean plain = PLAIN.matcher(text).matches()
                 && !text.toLowerCase(Locale.ROOT).equals("null")
+                && !text.endsWith(" ")
+                && !text.contains("  ")
                 && !text.startsWith("...")
                 && !text.startsWith("---");
-        if (plain) {
-            return text;
-        }
+        return plain ? text : inQuotes(text);
+    }
+
+    static String inQuotes(String text) {
         StringBuilder quoted = new StringBuilder("\"");
         text.codePoints().forEach(character -> {
             switch (character) {

@@ -1,5 +1,7 @@
 package dev.anachron.load.yaml;
 
+import dev.anachron.text.Lookalikes;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,33 +12,39 @@ import java.util.stream.IntStream;
 
 /**
  * Restores the characters of YAML's syntax if word processors, web pages, chats or keyboards have
- * replaced them by similar ones: spaces, quotes, dashes and colons. Texts stay as they are. Almost
- * every character keeps its line and column, which messages need.
+ * replaced them by similar ones: spaces, quotes, dashes and colons. Texts in quotes and
+ * blocks stay as they are. Almost every character keeps its line and column, which messages need.
  */
 final class Typing {
     private static final String SPACES = "\\p{Zs}&&[^ ]";
     private static final String INVISIBLE = "\\u00ad\\u200b\\u200e\\u200f\\u2060\\ufeff";
 
-    private static final Pattern FENCE = Pattern.compile("\\s*(?:```|~~~)\\s*\\w*\\s*");
+    private static final String BULLETS = "•·‣◦▪–—−";
+
+    private static final Pattern FENCE = Pattern.compile("\\s*+(?:```|~~~)\\s*+\\w*+\\s*");
     private static final Pattern BLANK = Pattern.compile("[\\s\\p{Zs}" + INVISIBLE + "]*");
     private static final Pattern INDENTATION =
             Pattern.compile("^[\\p{Zs}" + INVISIBLE + "]*[" + SPACES + INVISIBLE + "]");
     /** A key whose text is on the following lines. */
     private static final Pattern BLOCK =
-            Pattern.compile(" *(?:- +)*(?:[^#'\"]*:)? +[|>][+-]?\\d?[+-]?(?: +#.*| *)");
+            Pattern.compile(" *+(?:-|[^#'\"]*:) ++[|>][+-]?\\d?[+-]?(?: +#.*| *)");
 
-    private static final Pattern ITEM =
-            Pattern.compile("(?<=^ {0,40})[•·‣◦▪–—−](?=\\s+(?:\\S+$|[\\w.-]+ *:|[{\\[]))");
-    private static final Pattern WIDE_COLON = Pattern.compile("(?<=^ {0,40}(?:- )?[\\w.-]{1,40})：");
+    // Each of these looks ahead first, since looking behind at every character of a long line takes
+    // seconds.
+    private static final Pattern ITEM = Pattern.compile(
+            "(?=[" + BULLETS + "])(?<=^ {0,40}).(?=\\s+(?:\\S+$|[\\w.-]+ *:|[{\\[]))");
+    private static final Pattern WIDE_COLON =
+            Pattern.compile("(?=：)(?<=^ {0,40}(?:- )?[\\w.-]{1,40})：");
     private static final Pattern SPACE = Pattern.compile("(?<=[:,\\[{\\s-])[" + SPACES
-            + "]|(?<=[:-])\\t" + "|[" + SPACES + "](?=[\\s\\p{Zs}]*(?:$|[,\\]}:#]))");
+            + "]|(?<=[:-])\\t" + "|[" + SPACES + "](?=[\\s\\p{Zs}]{0,20}(?:$|[,\\]}:#]))");
     /**
      * A whole quoted value. If one of its quotes is an ASCII quote, only the other one was
      * replaced.
      */
-    private static final Pattern QUOTED = Pattern.compile("(?<=[:,\\[{-] {1,9}|^ {0,40})"
-            + "(?:([\"“”„‟«])([^\"“”„‟«»\\\\]*)([\"“”‟»])|(['‘’‚‛‹])([^'‘’‚‛‹›]*)(['‘’‛›]))"
-            + "(?=\\s*(?:$|[,\\]}]| #))");
+    private static final Pattern QUOTED =
+            Pattern.compile("(?=[\"“”„‟«'‘’‚‛‹])(?<=[:,\\[{-] {1,9}|^ {0,40})"
+                    + "(?:([\"“”„‟«])([^\"“”„‟«»\\\\]*)([\"“”‟»])|(['‘’‚‛‹])([^'‘’‚‛‹›]*)(['‘’‛›]))"
+                    + "(?=\\s*(?:$|[,\\]}]| #))");
 
     /** Escapes in text that was copied from the source of a web page. */
     private static final Pattern ENTITY = Pattern.compile("&(gt|lt|amp|quot|nbsp);");
@@ -44,8 +52,91 @@ final class Typing {
     private static final Map<String, String> ENTITIES =
             Map.of("gt", ">", "lt", "<", "amp", "&", "quot", "\"", "nbsp", " ");
 
+    /** An escape where a value begins shows that the whole file was escaped. */
+    private static final Pattern ESCAPED_SYNTAX =
+            Pattern.compile("(?:[:,\\[{-] {1,9}|[\\[{])&(?:gt|lt|amp|quot);|(?:^|[\\n:,-])&nbsp;");
+
+    /** Replaces the characters in quotes during the repair. No file may contain it. */
+    private static final char HIDDEN = '\1';
+
     private Typing() {}
 
+    /** A name or a quantity with the characters that were meant. */
+    static String word(String written) {
+        return Lookalikes.meant(written.indexOf('&') < 0 ? written : unescaped(written));
+    }
+
+    /** Whether a key or a word without quotes contains what was meant as syntax. */
+    static boolean hasDamagedSyntax(String word) {
+        return word.contains("&nbsp;")
+                || (!word.isEmpty() && BULLETS.indexOf(word.charAt(0)) >= 0)
+                || word.chars().anyMatch(character -> {
+                    int meant = Lookalikes.meant(character);
+                    return meant != character
+                            && (meant == Lookalikes.NOTHING || " \"':".indexOf(meant) >= 0);
+                });
+    }
+
+    static boolean isTypographicQuote(int character) {
+        int meant = Lookalikes.meant(character);
+        return meant != character && (meant == '"' || meant == '\'');
+    }
+
+    /** Whether the lines below this one, as far as they are indented more, are a text. */
+    static boolean beginsBlock(String line) {
+        return BLOCK.matcher(line).matches();
+    }
+
+    /** The index of the quote that ends a whole value in quotes; -1 if none begins at the index. */
+    static int endOfQuotes(String text, int start) {
+        char quote = start < text.length() ? text.charAt(start) : ' ';
+        if (quote != '"' && quote != '\'') {
+            return -1;
+        }
+        int end = start + 1;
+        while (end < text.length()) {
+            boolean escape = quote == '"' ? text.charAt(end) == '\\' : text.startsWith("''", end);
+            if (!escape && text.charAt(end) == quote) {
+                int next = end + 1;
+                while (next < text.length() && isSpace(text.charAt(next))) {
+                    next++;
+                }
+                boolean whole =
+                        next == text.length() || "\r\n,]}:#".indexOf(text.charAt(next)) >= 0;
+                return whole ? end : -1;
+            }
+            end += escape ? 2 : 1;
+        }
+        return -1;
+    }
+
+    private static boolean isSpace(char character) {
+        int meant = Lookalikes.meant(character);
+        return meant == ' ' || meant == '\t' || meant == Lookalikes.NOTHING;
+    }
+
+    /** The text without the content of its quotes, which is added to the second argument. */
+    private static String hidden(String text, StringBuilder content) {
+        char[] rest = text.toCharArray();
+        char before = '\n';
+        int i = 0;
+        while (i < rest.length) {
+            int end = "\r\n:：,[{-".indexOf(before) >= 0 ? endOfQuotes(text, i) : -1;
+            while (i < end - 1) {
+                i++;
+                if (" \r\n".indexOf(rest[i]) < 0) {
+                    content.append(rest[i]);
+                    rest[i] = HIDDEN;
+                }
+            }
+            i = Math.max(i, end);
+            before = isSpace(rest[i]) ? before : rest[i];
+            i++;
+        }
+        return new String(rest);
+    }
+
+    /** The text with repaired syntax. */
     static String plain(String text) {
         boolean ascii = text.chars()
                 .allMatch(character -> character == '\n' || (character >= ' ' && character < 0x7f));
@@ -54,6 +145,22 @@ final class Typing {
                 && !ENTITY.matcher(text).find()) {
             return text;
         }
+        if (text.indexOf(HIDDEN) >= 0) {
+            return text;
+        }
+        StringBuilder content = new StringBuilder();
+        char[] repaired = repaired(hidden(text, content)).toCharArray();
+        int next = 0;
+        for (int i = 0; i < repaired.length; i++) {
+            if (repaired[i] == HIDDEN) {
+                repaired[i] = content.charAt(next++);
+            }
+        }
+        return new String(repaired);
+    }
+
+    private static String repaired(String text) {
+        boolean escaped = ESCAPED_SYNTAX.matcher(text).find();
         // Old editors on Windows write this after the last character.
         List<String> lines = text.replaceFirst("\\u001a$", "").lines().toList();
         StringBuilder plain = new StringBuilder(text.length());
@@ -73,8 +180,8 @@ final class Typing {
             String indented = INDENTATION.matcher(line).replaceFirst(Typing::spaces);
             int indent = indented.length() - indented.stripLeading().length();
             if (block < 0 || indent <= block) {
-                indented = plainLine(indented);
-                block = BLOCK.matcher(indented).matches() ? indent : -1;
+                indented = plainLine(escaped ? unescaped(indented) : indented);
+                block = beginsBlock(indented) ? indent : -1;
             }
             plain.append(indented).append('\n');
         }
@@ -94,35 +201,25 @@ final class Typing {
                         .length());
     }
 
+    private static String unescaped(String text) {
+        return ENTITY.matcher(text)
+                .replaceAll(entity -> Objects.requireNonNull(ENTITIES.get(entity.group(1))));
+    }
+
     private static String plainLine(String line) {
-        // A quote would end a text that is in quotes already.
-        String plain = ENTITY.matcher(line)
-                .replaceAll(entity -> entity.group(1).equals("quot") && inQuotes(line, entity)
-                        ? entity.group()
-                        : Objects.requireNonNull(ENTITIES.get(entity.group(1))));
-        plain = ITEM.matcher(plain).replaceFirst("-");
+        String plain = ITEM.matcher(line).replaceFirst("-");
         plain = WIDE_COLON.matcher(plain).replaceFirst(":");
-        plain = outsideOfQuotes(SPACE, plain);
-        return outsideOfQuotes(QUOTED, plain);
-    }
-
-    private static String outsideOfQuotes(Pattern pattern, String line) {
-        Matcher matcher = pattern.matcher(line);
-        return matcher.replaceAll(found ->
-                Matcher.quoteReplacement(inQuotes(line, found) ? found.group() : replaced(found)));
-    }
-
-    private static boolean inQuotes(String line, MatchResult found) {
-        return line.substring(0, found.start()).chars().filter(c -> c == '"').count() % 2 > 0;
+        plain = SPACE.matcher(plain).replaceAll(" ");
+        return QUOTED.matcher(plain).replaceAll(found -> Matcher.quoteReplacement(replaced(found)));
     }
 
     private static String replaced(MatchResult found) {
-        if (found.groupCount() == 0) {
-            return " ";
-        }
         boolean twofold = found.group(1) != null;
         String quote = twofold ? "\"" : "'";
         String inner = found.group(twofold ? 2 : 5);
+        if (found.group().equals(quote + inner + quote)) {
+            return found.group();
+        }
         // Some languages have spaces between quotes and text. These are moved outside the quotes.
         String text = inner.strip();
         int before = inner.length() - inner.stripLeading().length();

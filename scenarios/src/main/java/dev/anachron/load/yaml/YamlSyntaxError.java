@@ -15,15 +15,20 @@ import org.jspecify.annotations.Nullable;
  * @param text what is wrong, and what was expected
  */
 record YamlSyntaxError(int line, int column, String text) {
+    /** The search looks no further into a line, so that its work and its messages are bounded. */
+    private static final int LONGEST_LINE = 400;
+
     private static final Pattern MARK = Pattern.compile(" in reader, line (\\d+), column (\\d+)");
     private static final Pattern NO_SPACE =
             Pattern.compile("^( *(?:- +)*[A-Za-z][\\w.-]*:)([^\\s:/].*)$");
     private static final Pattern NO_SPACE_AFTER_DASH =
             Pattern.compile("^( *-)([{\\[].*|[A-Za-z][\\w.-]*:(?: .*)?)$");
     private static final Pattern NO_COLON =
-            Pattern.compile("^( *(?:- +)*)([A-Za-z][\\w.-]*) *(?:=|[ ]) *([^:]*)$");
+            Pattern.compile("^( *(?:- +)*)([A-Za-z][\\w.-]*) *(?:=|[ ]) *+([^:]*+)$");
     private static final Pattern QUOTE =
             Pattern.compile("^ *(?:- +)*(?:(?:\"[\\w.-]+\"|[\\w.-]+): +)?([\"'])(.*)$");
+    private static final Pattern ENDS_WITH_BACKSLASH =
+            Pattern.compile("^([^\"'#]*: +\"[^\"]*(?<!\\\\)\\\\)\"(?: *| *[,}\\]][^\"]*)$");
     private static final Pattern KEY = Pattern.compile("^ *(?:- +)*[\\w.-]+:(?: .*)?$");
     private static final Pattern SECOND_COLON =
             Pattern.compile("^( *(?:- +)*[\\w.-]+: +)([^\"'\\[{].*:(?: .*)?)$");
@@ -44,7 +49,23 @@ record YamlSyntaxError(int line, int column, String text) {
         if (marks.isEmpty()) {
             return null;
         }
-        return new Search(text.lines().toList(), message, marks).mistake();
+        int stopped = marks.get(marks.size() - 1)[0];
+        return new Search(syntax(text, stopped), message, marks).mistake();
+    }
+
+    /** The beginnings of the lines, without the texts in blocks, which may contain anything. */
+    private static List<String> syntax(String text, int stopped) {
+        List<String> lines = new ArrayList<>();
+        int block = -1;
+        for (String whole : text.lines().toList()) {
+            String line = whole.substring(0, Math.min(whole.length(), LONGEST_LINE));
+            int indent = Search.indentOf(line);
+            boolean within = block >= 0 && (line.isBlank() || indent > block);
+            // The lines next to the mistake are compared with each other.
+            lines.add(within && lines.size() + 2 < stopped ? "" : line);
+            block = within ? block : Typing.beginsBlock(line) ? indent : -1;
+        }
+        return lines;
     }
 
     private record Search(List<String> lines, String message, List<int[]> marks) {
@@ -58,7 +79,20 @@ record YamlSyntaxError(int line, int column, String text) {
                 return new YamlSyntaxError(
                         line, column, "a tab where spaces are expected; indent with spaces");
             }
-            YamlSyntaxError mistake = quote(line);
+            if (message.contains("scanning a double-quoted scalar") && message.contains("escape")) {
+                // The parser stops after the backslash, or after the letter that announces digits.
+                return backslash(line, column - (message.contains("hexadecimal") ? 2 : 1));
+            }
+            YamlSyntaxError mistake = escapedQuote(line);
+            if (mistake == null) {
+                mistake = UnquotedText.in(lines, begun[0]);
+            }
+            if (mistake == null) {
+                mistake = UnquotedText.in(lines, line);
+            }
+            if (mistake == null) {
+                mistake = quote(line);
+            }
             if (mistake == null && message.contains("scanning a quoted scalar")) {
                 mistake = new YamlSyntaxError(
                         begun[0], begun[1], "the quote that begins here is not closed");
@@ -90,6 +124,25 @@ record YamlSyntaxError(int line, int column, String text) {
             return message.contains("mapping values") || message.contains("<block end>")
                     ? structure(line, column)
                     : null;
+        }
+
+        private static YamlSyntaxError backslash(int line, int column) {
+            return new YamlSyntaxError(
+                    line,
+                    column,
+                    "a backslash in double quotes begins an escape such as \\n; expected single"
+                            + " quotes around this text, or \\\\ for each backslash");
+        }
+
+        /** Finds a backslash that hides the closing quote of a text. */
+        private @Nullable YamlSyntaxError escapedQuote(int until) {
+            for (int i = 1; i <= Math.min(until, lines.size()); i++) {
+                Matcher text = ENDS_WITH_BACKSLASH.matcher(at(i));
+                if (text.matches()) {
+                    return backslash(i, at(i).codePointCount(0, text.end(1)));
+                }
+            }
+            return null;
         }
 
         private String at(int line) {
@@ -184,7 +237,7 @@ record YamlSyntaxError(int line, int column, String text) {
         }
 
         private YamlSyntaxError bracket(int[] begun, int[] stopped) {
-            int column = openBracket(stopped[0], stopped[1]);
+            int column = stopped[1] > LONGEST_LINE ? 0 : openBracket(stopped[0], stopped[1]);
             if (begun[0] == stopped[0] && column > 0) {
                 return bracket(
                         at(begun[0]).charAt(column - 1) == '[',
@@ -241,6 +294,13 @@ record YamlSyntaxError(int line, int column, String text) {
                 above--;
             }
             int indent = indentOf(written);
+            boolean continued = above > 0 && indent > 0 && !KEY.matcher(written).matches();
+            if (continued && message.contains("mapping values")) {
+                return new YamlSyntaxError(
+                        line,
+                        column,
+                        "a colon within a text of several lines; put quotes around the whole text");
+            }
             if (above == 0 || !KEY.matcher(written).matches()) {
                 return null;
             }

@@ -9,6 +9,7 @@ import dev.anachron.run.sweep.Limits;
 import dev.anachron.run.sweep.Task;
 import dev.anachron.run.sweep.ThisMachine;
 import dev.anachron.run.sweep.Trials;
+import dev.anachron.sweep.RunLine.Ending;
 
 import java.util.Arrays;
 import java.util.Collections;
@@ -78,7 +79,7 @@ public final class SweepTiming {
     }
 
     public Scaling measure(int threads) throws InterruptedException, ExecutionException {
-        Crew crew = new ThisMachine().crew(trials(), null, threads);
+        Crew<Task, List<Ending>> crew = new ThisMachine().crew(trials(), null, threads);
         ExecutorService workers = Executors.newFixedThreadPool(threads);
         Callable<Long> sweeping = () -> sweep(crew);
         Callable<Long> queueing = SweepTiming::queue;
@@ -119,7 +120,7 @@ public final class SweepTiming {
         }
     }
 
-    private long sweep(Crew crew) {
+    private long sweep(Crew<Task, List<Ending>> crew) {
         long runs = 0;
         for (int i = 0; i < seeds; i++) {
             runs += crew.run(List.of(new Task(0, nextSeed.getAndIncrement())))

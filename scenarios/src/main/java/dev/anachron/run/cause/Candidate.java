@@ -5,10 +5,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Draft;
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Overrides;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.load.Source;
 import dev.anachron.run.cause.ForcedDeliveries.Place;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
@@ -76,17 +72,12 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
 
     /** The set-up; empty if the scenario is invalid. */
     Optional<Setup> setup() {
-        try {
-            Setup setup = ScenarioLoader.load(new Source("", frame.yaml()), Overrides.NONE)
-                    .scenario()
-                    .variants()
-                    .get(0)
-                    .setup();
+        return frame.setup().map(setup -> {
             List<PlannedFault> faults = new ArrayList<>(setup.faults());
             if (spares()) {
                 faults.add(new PlannedFault(0, SimTime.NEVER, ForcedDeliveries.all(through)));
             }
-            return Optional.of(new Setup(
+            return new Setup(
                     setup.durationNanos(),
                     setup.cluster(),
                     setup.network(),
@@ -96,10 +87,8 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
                             .filter(step -> setup.clients().stream()
                                     .anyMatch(c -> c.settings().id().equals(step.client())))
                             .toList(),
-                    faults));
-        } catch (InvalidScenarioException e) {
-            return Optional.empty();
-        }
+                    faults);
+        });
     }
 
     /** The scenario with its script, as YAML. */
@@ -167,7 +156,7 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
                     ? yaml.replaceAll("\\b" + name + "\\b", "n" + (i + 1))
                     : yaml;
         }
-        return new Candidate(Draft.of(yaml), steps, through);
+        return new Candidate(frame.rewritten(yaml), steps, through);
     }
 
     /** The scenario with the default values of settings that count nodes, such as quorums. */
@@ -191,7 +180,7 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
         for (int i = 1; i <= frame.size("faults"); i++) {
             var fault = setup.faults().get(i - 1);
             moments.add(fault.atNanos());
-            if (!frame.text("faults." + i + ".for").isEmpty()) {
+            if (fault.when() == null && !frame.text("faults." + i + ".for").isEmpty()) {
                 moments.add(fault.atNanos() + fault.forNanos());
             }
         }
@@ -205,9 +194,11 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
         for (int i = 1; i <= frame.size("faults"); i++) {
             var fault = setup.faults().get(i - 1);
             long at = to.applyAsLong(fault.atNanos());
-            moved = moved.with("faults." + i + ".at", Draft.duration(at));
+            if (fault.when() == null || at > 0) {
+                moved = moved.withText("faults." + i + ".at", Draft.duration(at));
+            }
             String lasting = "faults." + i + ".for";
-            if (!frame.text(lasting).isEmpty()) {
+            if (fault.when() == null && !frame.text(lasting).isEmpty()) {
                 long end = to.applyAsLong(fault.atNanos() + fault.forNanos());
                 moved = moved.with(lasting, Draft.duration(end - at));
             }

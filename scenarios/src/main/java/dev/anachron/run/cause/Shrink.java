@@ -35,6 +35,12 @@ public final class Shrink {
      */
     public record Budget(int runs, long nanos, int jobs) {}
 
+    /** Decides whether a smaller scenario still fails. Several threads may ask it. */
+    @FunctionalInterface
+    public interface Test {
+        boolean fails(Setup setup, long seed);
+    }
+
     /** Receives the progress of the search. */
     public interface Watcher {
         /**
@@ -63,16 +69,29 @@ public final class Shrink {
     /** Shrinks the scenario of a variant that broke a promise. */
     public static Shrunk of(
             Loaded loaded, Judged judged, Finding finding, Budget budget, Watcher watcher) {
-        Trying trying = new Trying(
+        Counterfactual same = Counterfactual.of(finding, judged).ofTheSameKind(judged);
+        return of(
                 first(loaded, judged.variant(), finding.checker()),
-                Counterfactual.of(finding, judged).ofTheSameKind(judged),
+                judged.variant().setup(),
+                (setup, seed) -> same.from(seed).of(setup) == Counterfactual.Answer.BROKEN,
                 budget,
                 watcher);
+    }
+
+    /** Shrinks a scenario without variants and without a nemesis, whose set-up fails a test. */
+    public static Shrunk of(Draft draft, Setup setup, Test test, Budget budget, Watcher watcher) {
+        String nodes = setup.cluster().nodes().stream()
+                .filter(node -> !setup.cluster().shards().routers().contains(node))
+                .map(NodeId::name)
+                .collect(Collectors.joining(", ", "[", "]"));
+        Candidate first =
+                new Candidate(draft.without("script").with("cluster.nodes", nodes), setup.script());
+        Trying trying = new Trying(first, test, budget, watcher);
         new Shrinking(trying).run();
         return new Shrunk(trying.smallest().yaml(), trying.runs(), !trying.over());
     }
 
-    private static Candidate first(Loaded loaded, Scenario.Variant variant, String promise) {
+    private static Draft first(Loaded loaded, Scenario.Variant variant, String promise) {
         String yaml = Objects.requireNonNull(loaded.drawnYamls().get(variant.name()));
         Draft frame = Draft.of(yaml);
         for (String part : ABOUT) {
@@ -81,15 +100,8 @@ public final class Shrink {
         if (variant.expectations().stream().noneMatch(one -> one.subject().equals(promise))) {
             frame = frame.without("question"); // it asked about something else
         }
-        Setup setup = variant.setup();
-        String nodes = setup.cluster().nodes().stream()
-                .map(NodeId::name)
-                .collect(Collectors.joining(", ", "[", "]"));
-        return new Candidate(
-                frame.with("name", name(loaded.scenario().name()))
-                        .with("cluster.nodes", nodes)
-                        .with("expect", expectation(variant, promise)),
-                setup.script());
+        return frame.with("name", name(loaded.scenario().name()))
+                .with("expect", expectation(variant, promise));
     }
 
     /** The expectation for the promise. One about a number keeps its bound as written. */
@@ -100,11 +112,6 @@ public final class Shrink {
                 .map(limit -> "{ " + promise + ": \"" + limit + "\" }")
                 .findFirst()
                 .orElse("{ " + promise + ": violated }");
-    }
-
-    /** The scenario with its story as a paragraph. */
-    public static String told(String yaml, Judged judged, Finding finding) {
-        return Draft.of(yaml).withStory(story(judged, finding)).yaml();
     }
 
     /** The story of a violation in a run with few events. Without a conclusion that explains it, the verdict follows. */
@@ -119,6 +126,7 @@ public final class Shrink {
                         new Narrator(judged.dossier())
                                 .sentences(claims).stream().map(Evidence::text),
                         Stream.of(finding.verdict().reason()).filter(reason -> open))
+                .distinct()
                 .collect(Collectors.joining(" "));
     }
 }

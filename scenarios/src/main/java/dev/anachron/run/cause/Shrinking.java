@@ -92,11 +92,12 @@ final class Shrinking {
         }
         Candidate whole = smallest();
         trying.fewest(numbers, kept -> without(whole, numbers, kept));
+        new TriggeredFaults(trying).reduce();
         clients();
         nodes();
     }
 
-    private static Candidate without(Candidate whole, List<Integer> all, List<Integer> kept) {
+    static Candidate without(Candidate whole, List<Integer> all, List<Integer> kept) {
         Draft frame = whole.frame();
         for (int i = all.size(); i >= 1; i--) {
             frame = kept.contains(i) ? frame : frame.without("faults." + i);

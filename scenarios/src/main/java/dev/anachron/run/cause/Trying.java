@@ -1,6 +1,5 @@
 package dev.anachron.run.cause;
 
-import dev.anachron.run.cause.Counterfactual.Answer;
 import dev.anachron.run.cause.Shrink.Budget;
 import dev.anachron.run.cause.Shrink.Watcher;
 import dev.anachron.run.sweep.InOrder;
@@ -16,7 +15,7 @@ import java.util.function.Function;
 final class Trying {
     private static final long PATIENCE_NANOS = 60_000_000_000L;
 
-    private final Counterfactual counterfactual;
+    private final Shrink.Test test;
     private final Budget budget;
     private final Watcher watcher;
     private Candidate smallest;
@@ -24,9 +23,9 @@ final class Trying {
 
     private final long begunNanos = System.nanoTime();
 
-    Trying(Candidate first, Counterfactual counterfactual, Budget budget, Watcher watcher) {
+    Trying(Candidate first, Shrink.Test test, Budget budget, Watcher watcher) {
         this.smallest = first;
-        this.counterfactual = counterfactual;
+        this.test = test;
         this.budget = budget;
         this.watcher = watcher;
     }
@@ -62,12 +61,12 @@ final class Trying {
             return -1;
         }
         List<Integer> found = new ArrayList<>();
-        InOrder<Answer> inOrder =
+        InOrder<Boolean> inOrder =
                 new InOrder<>(Math.min(budget.jobs(), candidates.size()), work(candidates));
         try {
-            inOrder.run(0, candidates.size(), (task, answer) -> {
+            inOrder.run(0, candidates.size(), (task, fails) -> {
                 runs++;
-                if (answer == Answer.BROKEN) {
+                if (fails) {
                     found.add((int) task);
                     smallest = candidates.get((int) task);
                 }
@@ -125,20 +124,20 @@ final class Trying {
         return left;
     }
 
-    private InOrder.Work<Answer> work(List<Candidate> candidates) {
+    private InOrder.Work<Boolean> work(List<Candidate> candidates) {
         return new InOrder.Work<>() {
             @Override
-            public Answer result(long task) {
+            public Boolean result(long task) {
                 Candidate candidate = candidates.get((int) task);
                 return candidate
                         .setup()
-                        .map(counterfactual.from(candidate.seed())::of)
-                        .orElse(Answer.KEPT);
+                        .filter(setup -> test.fails(setup, candidate.seed()))
+                        .isPresent();
             }
 
             @Override
-            public Answer givenUp(long task) {
-                return Answer.UNDECIDED;
+            public Boolean givenUp(long task) {
+                return false;
             }
 
             @Override

@@ -13,7 +13,8 @@ import dev.anachron.page.SiteView.Link;
 import dev.anachron.page.SiteView.Price;
 import dev.anachron.page.SiteView.Question;
 import dev.anachron.page.SiteView.Step;
-import dev.anachron.picture.render.Preview;
+import dev.anachron.picture.render.Png;
+import dev.anachron.picture.view.Preview;
 import dev.anachron.player.FilmText;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
@@ -108,10 +109,12 @@ public final class Site {
                 if (file.equals(entry.file())) { // exercises share the picture of their scenario
                     folder.add(
                             page.imprint().scenario() + ".png",
-                            Content.of(Preview.png(
-                                    page.question(),
-                                    page.answer(),
-                                    "Anachron · " + page.imprint().scenario())));
+                            Content.of(Png.render(
+                                    Preview.of(
+                                            page.question(),
+                                            page.answer(),
+                                            "Anachron · " + page.imprint().scenario()),
+                                    Preview.WIDTH)));
                 }
                 return new Written(entry, Judgement.outcome(report), Prices.of(report));
             }

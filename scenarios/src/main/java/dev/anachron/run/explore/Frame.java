@@ -52,6 +52,11 @@ record Frame(Draft draft, List<String> faults, List<String> ofNodes, long seed, 
             if (planned.atNanos() >= endNanos) {
                 continue;
             }
+            if (planned.isTriggered()) {
+                throw new UnexplorableException(
+                        "fault " + i
+                                + " waits for an event, and could do so beyond the start of the search; expected 'at' and 'for' in its place");
+            }
             FaultKind kind = kind(draft.keys(item));
             boolean outlasts = kind.lasting()
                     && planned.fault().lasts()

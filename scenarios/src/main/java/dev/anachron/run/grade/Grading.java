@@ -24,7 +24,9 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.store.TraceStores;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ public final class Grading {
 
     private final Lab lab;
     private final String student;
+    private final StudentsPart part = new StudentsPart(OwnProtocols.namesInUse());
     private boolean repeats = true;
 
     /** A run in which a task failed. */
@@ -50,6 +53,12 @@ public final class Grading {
 
         /** The protocol itself threw an exception. */
         record Thrown(String words) implements Failure {}
+
+        /** The expectations were met only because nothing happened. */
+        record Idle() implements Failure {}
+
+        /** With every seed, the expectations of a variant were met without any fault that had an effect. */
+        record Vacuous(List<String> reasons) implements Failure {}
     }
 
     private Grading(Lab lab, String student) {
@@ -63,6 +72,10 @@ public final class Grading {
     }
 
     private Grade grade() throws InvalidScenarioException, IOException {
+        for (Lab.Task task : lab.tasks()) {
+            part.check(
+                    task, ScenarioLoader.load(task.scenario(), Overrides.NONE).scenario());
+        }
         List<Grade.Mark> marks = new ArrayList<>();
         List<String> hint = List.of();
         for (Lab.Task task : lab.tasks()) {
@@ -79,6 +92,9 @@ public final class Grading {
 
     private @Nullable Failure firstFailure(Lab.Task task, TraceStores stores)
             throws InvalidScenarioException {
+        // One unlucky seed must not cost a student the points, so one real test of each variant is
+        // enough.
+        Map<String, List<String>> vacuity = new LinkedHashMap<>();
         for (int i = 0; i < task.seeds(); i++) {
             long seed = Seeds.of(lab, task, student, i);
             Loaded loaded =
@@ -87,10 +103,20 @@ public final class Grading {
                 List<Simulated> runs = runs(loaded, stores);
                 repeats &= i > 0 || hashes(runs).equals(hashes(runs(loaded, stores)));
                 for (Simulated run : runs) {
-                    if (!passes(Judgement.inShort(run))) {
+                    Judged judged = Judgement.inShort(run);
+                    if (!passes(judged)) {
                         return new Failure.Unmet(
                                 loaded, Judgement.check(List.of(run)).get(0));
                     }
+                    if (part.isGraded(run.variant())) {
+                        vacuity.merge(
+                                run.variant().name(),
+                                judged.vacuity(),
+                                (before, now) -> now.isEmpty() ? now : before);
+                    }
+                }
+                if (!part.workedIn(runs)) {
+                    return new Failure.Idle();
                 }
             } catch (SimulationException | NoEndException e) {
                 return new Failure.Thrown(e.getMessage() + place(e.getCause()));
@@ -102,7 +128,11 @@ public final class Grading {
                 return new Failure.Thrown(e + " in " + line);
             }
         }
-        return null;
+        return vacuity.values().stream()
+                .filter(reasons -> !reasons.isEmpty())
+                .findFirst()
+                .map(Failure.Vacuous::new)
+                .orElse(null);
     }
 
     /** The student's line in which it happened, for an exception that has one. */
@@ -149,6 +179,13 @@ public final class Grading {
             throws InvalidScenarioException {
         if (failure instanceof Failure.Thrown thrown) {
             return List.of(thrown.words());
+        }
+        if (failure instanceof Failure.Idle) {
+            return List.of("Your nodes served no operation, so the run shows nothing about them.");
+        }
+        if (failure instanceof Failure.Vacuous vacuous) {
+            return List.of("The runs show nothing about your nodes: "
+                    + String.join("; ", vacuous.reasons()) + ".");
         }
         Failure.Unmet unmet = (Failure.Unmet) failure;
         Judged judged = unmet.judged();

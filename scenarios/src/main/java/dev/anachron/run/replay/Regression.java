@@ -31,12 +31,14 @@ public final class Regression {
      * @param run whether every event and every number of draws is equal
      * @param parting the first different event; also empty if only draws differ
      * @param verdicts the changed verdicts
+     * @param corrections the corrections of Anachron that changed the run, a sentence for each
      */
     public record Compared(
             String variant,
             boolean run,
             Optional<TraceDivergence> parting,
-            List<Changed> verdicts) {
+            List<Changed> verdicts,
+            List<String> corrections) {
         public boolean same() {
             return run && verdicts.isEmpty();
         }
@@ -102,13 +104,15 @@ public final class Regression {
     private static Compared compare(StoredEvents events, StoredResult.Variant variant, Judged now)
             throws DamagedResultException {
         boolean same = now.run().trace().hash().equals(variant.traceHash());
+        Optional<TraceDivergence> parting = same
+                ? Optional.empty()
+                : events.parting(variant, TraceLines.of(now.run().trace()));
         return new Compared(
                 variant.name(),
                 same,
-                same
-                        ? Optional.empty()
-                        : events.parting(variant, TraceLines.of(now.run().trace())),
-                changed(variant, now.verdicts()));
+                parting,
+                changed(variant, now.verdicts()),
+                same ? List.of() : Corrections.of(now.run(), parting));
     }
 
     /** The changed verdicts. Checkers that did not exist then are left out. */

@@ -1,5 +1,6 @@
 package dev.anachron.run.replay;
 
+import dev.anachron.library.OwnProtocols;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
@@ -55,8 +56,9 @@ public final class Replay {
     static Loaded load(StoredResult result, List<String> variants)
             throws DamagedResultException, InvalidScenarioException {
         Source source = new Source(result.scenarioFile().toString(), result.scenarioText());
-        return ScenarioLoader.load(
+        Loaded loaded = ScenarioLoader.load(
                 StoredScenario.of(source), new Overrides(List.of(), result.seed(), variants));
+        return OwnProtocols.changeFor(loaded.scenario()) ? load(result, variants) : loaded;
     }
 
     private static String hash(List<Simulated> runs, String variant, StoredResult result)

@@ -14,13 +14,13 @@ final class Batches implements InOrder.Work<List<List<RunLine>>> {
     private final Plan plan;
     private final Design design;
     private final SweepFolder folder;
-    private final Engine.Crew crew;
+    private final Engine.Crew<Task, List<Ending>> crew;
     private final int choices;
     private final long from;
     private final long until;
     private final int size;
 
-    Batches(Plan plan, SweepFolder folder, Engine.Crew crew) {
+    Batches(Plan plan, SweepFolder folder, Engine.Crew<Task, List<Ending>> crew) {
         this.plan = plan;
         this.design = plan.design();
         this.folder = folder;
@@ -45,7 +45,7 @@ final class Batches implements InOrder.Work<List<List<RunLine>>> {
 
     @Override
     public List<List<RunLine>> givenUp(long batch) {
-        return lines(tasks(batch), plan.trials()::hung);
+        return lines(tasks(batch), plan.trials()::givenUp);
     }
 
     @Override

@@ -1,11 +1,10 @@
 package dev.anachron.run.sweep;
 
-import dev.anachron.sweep.RunLine.Ending;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machines that execute the runs of a sweep. All engines give the same files, since an engine
+ * The machines that execute the runs of a sweep or a hunt. All engines give the same files, since an engine
  * only returns the results of runs; the sweep decides their order and when to stop.
  * {@link java.util.ServiceLoader} finds engines of other modules.
  */
@@ -20,10 +19,10 @@ public interface Engine {
      * @param jobs the number of parallel batches; null for as many as keep all machines busy
      * @throws EngineException if it cannot
      */
-    Crew crew(Trials trials, @Nullable String master, @Nullable Integer jobs);
+    <T, R> Crew<T, R> crew(Tasks<T, R> work, @Nullable String master, @Nullable Integer jobs);
 
     /** Executes runs. Several threads may call it at the same time. */
-    interface Crew extends AutoCloseable {
+    interface Crew<T, R> extends AutoCloseable {
         /** The number of parallel batches that keep it busy. */
         int jobs();
 
@@ -31,11 +30,11 @@ public interface Engine {
         int batch(long tasks);
 
         /**
-         * The results of the runs of each task.
+         * The result of each task.
          *
          * @throws EngineException if they cannot be computed
          */
-        List<List<Ending>> run(List<Task> tasks);
+        List<R> run(List<T> tasks);
 
         /** The real time after which a batch is given up. */
         long patienceNanos();

@@ -40,6 +40,11 @@ public final class InOrder<R> {
 
         /** The real time that a task may take. */
         long patienceNanos();
+
+        /** Whether a task has made progress since this was last asked. Then it gets that time again. */
+        default boolean progresses(long task) {
+            return false;
+        }
     }
 
     /** Receives the results in order. */
@@ -149,8 +154,12 @@ public final class InOrder<R> {
                 .map(Map.Entry::getKey)
                 .toList();
         for (long task : late) {
-            settle(task, work.givenUp(task));
-            startWorker();
+            if (work.progresses(task)) {
+                begunNanos.put(task, System.nanoTime());
+            } else {
+                settle(task, work.givenUp(task));
+                startWorker();
+            }
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Paired;
 import dev.anachron.sweep.RunLine;
+import dev.anachron.sweep.RunLine.Ending;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 
@@ -47,7 +48,7 @@ public final class Sweep {
      *
      * @throws EngineException if the crew fails; finished runs are kept
      */
-    public void run(Engine.Crew crew, StoppingRule enough, Watcher watcher)
+    public void run(Engine.Crew<Task, List<Ending>> crew, StoppingRule enough, Watcher watcher)
             throws CannotWriteException, IOException, InterruptedException {
         count(folder, tallies);
         if (folder.seeds() > 0 && enough.reached(folder.seeds(), tallies)) {

@@ -1,6 +1,7 @@
 package dev.anachron.run.sweep;
 
-import java.io.Serializable;
+import dev.anachron.sweep.RunLine.Ending;
+
 import java.util.List;
 
 /**
@@ -9,8 +10,14 @@ import java.util.List;
  * @param choices for each combination of the grid, the scenario's YAML, which needs no other files
  * @param limits the limits of each run
  */
-public record SweepJob(List<String> choices, Limits limits) implements Serializable {
+public record SweepJob(List<String> choices, Limits limits)
+        implements Tasks.Errand<Task, List<Ending>> {
     public SweepJob {
         choices = List.copyOf(choices);
+    }
+
+    @Override
+    public Trials open() {
+        return Trials.of(this);
     }
 }

@@ -1,6 +1,5 @@
 package dev.anachron.run.sweep;
 
-import dev.anachron.sweep.RunLine.Ending;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,29 +13,30 @@ public final class ThisMachine implements Engine {
     }
 
     @Override
-    public Crew crew(Trials trials, @Nullable String master, @Nullable Integer jobs) {
+    public <T, R> Crew<T, R> crew(
+            Tasks<T, R> work, @Nullable String master, @Nullable Integer jobs) {
         if (master != null) {
             throw new EngineException(
                     "--master belongs to an engine with other machines, for example --engine spark");
         }
-        return new Processors(
-                trials, jobs == null ? Runtime.getRuntime().availableProcessors() : jobs);
+        return new Processors<>(
+                work, jobs == null ? Runtime.getRuntime().availableProcessors() : jobs);
     }
 
-    private record Processors(Trials trials, int jobs) implements Crew {
+    private record Processors<T, R>(Tasks<T, R> work, int jobs) implements Crew<T, R> {
         @Override
         public int batch(long tasks) {
             return 1;
         }
 
         @Override
-        public List<List<Ending>> run(List<Task> tasks) {
-            return tasks.stream().map(trials::endings).toList();
+        public List<R> run(List<T> tasks) {
+            return tasks.stream().map(work::result).toList();
         }
 
         @Override
         public long patienceNanos() {
-            return trials.patienceNanos();
+            return work.patienceNanos();
         }
 
         @Override

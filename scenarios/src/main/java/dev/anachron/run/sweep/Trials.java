@@ -4,16 +4,18 @@ import dev.anachron.check.Verdict;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.SecondLook;
 import dev.anachron.engine.Simulation;
+import dev.anachron.library.OwnProtocols;
+import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.variant.VariantContent;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Expectation.Sense;
-import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Cell;
@@ -23,25 +25,32 @@ import dev.anachron.sweep.RunLine.How;
 import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
 import dev.anachron.trace.InsightEvents;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /** Executes the runs of a sweep one by one. Several threads may use it. */
-public final class Trials {
+public final class Trials implements Tasks<Task, List<Ending>> {
     private final List<Loaded> choices;
+    /** For each choice, its variants with a nemesis, by name. */
+    private final List<Map<String, Draft>> drafts;
+
     private final Limits limits;
     /** Variants with a checker that reads every event. */
     private final Set<String> readThrough = ConcurrentHashMap.newKeySet();
 
     private Trials(List<Loaded> choices, Limits limits) {
         this.choices = List.copyOf(choices);
+        this.drafts = choices.stream().map(Trials::drafts).toList();
         this.limits = limits;
     }
 
@@ -57,24 +66,32 @@ public final class Trials {
         for (List<String> choice : grid.choices()) {
             choices.add(ScenarioLoader.load(source, new Overrides(grid.sets(choice), null, only)));
         }
-        return new Trials(choices, limits);
+        return choices.stream().anyMatch(one -> OwnProtocols.changeFor(one.scenario()))
+                ? of(source, grid, only, limits)
+                : new Trials(choices, limits);
     }
 
     /** The runs of an errand. */
-    public static Trials of(SweepJob errand) {
-        return new Trials(
-                errand.choices().stream().map(yaml -> again(yaml, null)).toList(), errand.limits());
+    static Trials of(SweepJob errand) {
+        return new Trials(errand.choices().stream().map(Trials::again).toList(), errand.limits());
     }
 
-    /** The data for another machine. */
+    @Override
     public SweepJob errand() {
         return new SweepJob(choices.stream().map(Loaded::resolvedYaml).toList(), limits);
     }
 
-    private static Loaded again(String yaml, @Nullable Long seed) {
+    private static Map<String, Draft> drafts(Loaded loaded) {
+        return loaded.scenario().variants().stream()
+                .filter(variant -> !variant.drawn().isNothing())
+                .collect(Collectors.toMap(
+                        Variant::name, variant -> Draft.of(loaded.variantYaml(variant.name()))));
+    }
+
+    private static Loaded again(String yaml) {
         try {
-            return ScenarioLoader.load(
-                    new Source("the scenario", yaml), new Overrides(List.of(), seed, List.of()));
+            Loaded loaded = ScenarioLoader.load(new Source("the scenario", yaml), Overrides.NONE);
+            return OwnProtocols.changeFor(loaded.scenario()) ? again(yaml) : loaded;
         } catch (InvalidScenarioException e) {
             throw new IllegalStateException("what was read cannot be read again", e);
         }
@@ -103,41 +120,16 @@ public final class Trials {
                 .toList();
     }
 
-    /**
-     * The results of the runs of each task. The tasks run one after the other on a thread of their
-     * own. One that hangs is given up, and the others continue.
-     */
-    public List<List<Ending>> inTurn(List<Task> tasks) throws InterruptedException {
-        List<List<Ending>> all = new ArrayList<>();
-        InOrder.Work<List<Ending>> work = new InOrder.Work<>() {
-            @Override
-            public List<Ending> result(long task) {
-                return endings(tasks.get((int) task));
-            }
-
-            @Override
-            public List<Ending> givenUp(long task) {
-                return hung(tasks.get((int) task));
-            }
-
-            @Override
-            public long patienceNanos() {
-                return Trials.this.patienceNanos();
-            }
-        };
-        new InOrder<>(1, work).run(0, tasks.size(), (task, endings) -> all.add(endings));
-        return all;
-    }
-
     /** Runs every variant in order. */
-    List<Ending> endings(Task task) {
-        return scenario(task).variants().stream()
-                .map(variant -> ending(variant, task.seed()))
+    @Override
+    public List<Ending> result(Task task) {
+        return choices.get(task.choice()).scenario().variants().stream()
+                .map(variant -> ending(drawn(variant, task), task.seed()))
                 .toList();
     }
 
-    /** The results for a task that was given up. */
-    List<Ending> hung(Task task) {
+    @Override
+    public List<Ending> givenUp(Task task) {
         Ending hung = new Failed(How.HUNG, Overseer.EndedException.why(limits));
         return Collections.nCopies(variants(task.choice()), hung);
     }
@@ -147,17 +139,30 @@ public final class Trials {
     }
 
     /** The real time for a task. Simulations end themselves earlier, with a limit per variant. */
-    long patienceNanos() {
+    @Override
+    public long patienceNanos() {
         return Math.multiplyExact(limits.realNanos(), variants(0) + 1);
     }
 
-    /** The scenario for a task. It is read again for each seed if a nemesis draws from the seed. */
-    private Scenario scenario(Task task) {
-        Loaded loaded = choices.get(task.choice());
-        return loaded.scenario().variants().stream()
-                        .allMatch(variant -> variant.drawn().isNothing())
-                ? loaded.scenario()
-                : again(loaded.resolvedYaml(), task.seed()).scenario();
+    /** The variant with the choices that its nemesis draws from the task's seed. */
+    private Variant drawn(Variant variant, Task task) {
+        Draft draft = drafts.get(task.choice()).get(variant.name());
+        if (draft == null) {
+            return variant;
+        }
+        try {
+            VariantContent content = draft.content(task.seed());
+            return new Variant(
+                    variant.name(),
+                    variant.story(),
+                    variant.changes(),
+                    Objects.requireNonNull(content.setup()),
+                    content.expectations(),
+                    content.published(),
+                    content.resolved().drawn());
+        } catch (InvalidScenarioException e) {
+            throw new IllegalStateException("what was read cannot be read again", e);
+        }
     }
 
     private Ending ending(Variant variant, long seed) {
@@ -171,7 +176,11 @@ public final class Trials {
             return ran;
         } catch (Overseer.EndedException e) {
             return new Failed(e.how(), String.valueOf(e.getMessage()));
-        } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
+        } catch (IOException
+                | RuntimeException
+                | AssertionError
+                | StackOverflowError
+                | OutOfMemoryError e) {
             return new Failed(How.CRASHED, e.toString());
         }
     }

@@ -1,6 +1,5 @@
 package dev.anachron.run.sweep;
 
-import dev.anachron.sweep.RunLine.Ending;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,11 +17,12 @@ public final class Elsewhere implements Engine {
     }
 
     @Override
-    public Crew crew(Trials trials, @Nullable String master, @Nullable Integer jobs) {
+    public <T, R> Crew<T, R> crew(
+            Tasks<T, R> work, @Nullable String master, @Nullable Integer jobs) {
         if (master != null) {
             throw new EngineException("nobody answers at " + master);
         }
-        return new Machines(Trials.of(sent(trials.errand())));
+        return new Machines<>(sent(work.errand()).open());
     }
 
     @SuppressWarnings({"unchecked", "BanSerializableRead"})
@@ -41,7 +41,7 @@ public final class Elsewhere implements Engine {
         }
     }
 
-    private record Machines(Trials trials) implements Crew {
+    private record Machines<T, R>(Tasks<T, R> work) implements Crew<T, R> {
         @Override
         public int jobs() {
             return 2;
@@ -53,9 +53,9 @@ public final class Elsewhere implements Engine {
         }
 
         @Override
-        public List<List<Ending>> run(List<Task> tasks) {
+        public List<R> run(List<T> tasks) {
             try {
-                return sent(new ArrayList<>(trials.inTurn(sent(new ArrayList<>(tasks)))));
+                return sent(new ArrayList<>(work.inTurn(sent(new ArrayList<>(tasks)))));
             } catch (InterruptedException e) {
                 throw new EngineException("interrupted");
             }

@@ -1,10 +1,11 @@
 package dev.anachron.bench;
 
-import dev.anachron.picture.model.Axis;
-import dev.anachron.picture.model.Figure;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Scale;
+import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.model.Scale;
-import dev.anachron.picture.model.Series;
+import dev.anachron.picture.model.Shape;
 
 import java.util.Comparator;
 import java.util.List;
@@ -129,9 +130,9 @@ final class GrowthPage {
                 "",
                 role,
                 switch (role) {
-                    case LEADER -> Series.Shape.CIRCLE;
-                    case READ -> Series.Shape.TRIANGLE;
-                    default -> Series.Shape.SQUARE;
+                    case LEADER -> Shape.CIRCLE;
+                    case READ -> Shape.TRIANGLE;
+                    default -> Shape.SQUARE;
                 },
                 vertices(sizes, x, y).stream()
                         .map(at -> Series.Point.emphasised(at.x(), at.y()))

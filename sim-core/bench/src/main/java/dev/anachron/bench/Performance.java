@@ -97,8 +97,12 @@ public final class Performance {
         List<Grown> sizes = Growth.measure();
         replace("growth", 2, Ratios.machine() + "\n" + GrowthPage.markdown(sizes));
         Files.writeString(page, text);
-        Files.write(pictures.resolve("growth-nodes.png"), Png.render(GrowthPage.nodes(sizes)));
-        Files.write(pictures.resolve("growth-clients.png"), Png.render(GrowthPage.clients(sizes)));
+        Files.write(
+                pictures.resolve("growth-nodes.png"),
+                Png.render(GrowthPage.nodes(sizes).drawing()));
+        Files.write(
+                pictures.resolve("growth-clients.png"),
+                Png.render(GrowthPage.clients(sizes).drawing()));
     }
 
     /** Writes new tables, whose rows have names of this many columns, and says what got slower. */

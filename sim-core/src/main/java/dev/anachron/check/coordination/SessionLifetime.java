@@ -2,11 +2,15 @@ package dev.anachron.check.coordination;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.ZnodeRequest;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.SessionMessage;
 import dev.anachron.spi.Znodes;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -47,8 +51,22 @@ public final class SessionLifetime implements Checker {
         private final SortedMap<String, Long> heard = new TreeMap<>();
 
         void take(Delivered delivered) {
-            hear(delivered, delivered.from().name());
+            hear(delivered, sender(delivered));
             delivered.message().liveSessions().forEach(session -> hear(delivered, session));
+        }
+
+        /** The session that a client's message names, or else the client. */
+        private static String sender(Delivered delivered) {
+            Message message = delivered.message();
+            if (message instanceof Request request
+                    && request.command() instanceof ZnodeRequest asked) {
+                return asked.session();
+            } else if (message instanceof SessionMessage.Alive alive) {
+                return alive.session();
+            }
+            return message instanceof SessionMessage.Connect connect
+                    ? connect.session()
+                    : delivered.from().name();
         }
 
         private void hear(Delivered delivered, String who) {

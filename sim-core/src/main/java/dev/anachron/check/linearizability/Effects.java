@@ -24,6 +24,11 @@ final class Effects {
     /** The steps of an effect are in an array as long as the states before them are not further apart than this. */
     private static final int NEAR = 1 << 10;
 
+    /** Smaller states are limited well enough by the number of configurations. */
+    private static final int LARGE_BYTES = 1 << 10;
+
+    private long bytes;
+
     private final Model model;
     private final Observed observed;
     private final boolean growing;
@@ -143,7 +148,25 @@ final class Effects {
             return known;
         }
         states.add(seen);
+        bytes += bytes(seen);
         return states.size() - 1;
+    }
+
+    /** The memory of the large states, each of which is a copy of a whole collection or text. */
+    long bytes() {
+        return bytes;
+    }
+
+    private static long bytes(Value state) {
+        long bytes = 0;
+        if (state instanceof Value.Items set) {
+            bytes = (long) Integer.BYTES * set.items().size();
+        } else if (state instanceof Value.Listing list) {
+            bytes = (long) Integer.BYTES * list.values().size();
+        } else if (state instanceof Value.Text text) {
+            bytes = text.content().length();
+        }
+        return bytes < LARGE_BYTES ? 0 : bytes;
     }
 
     Value value(int state) {

@@ -3,9 +3,10 @@ package dev.anachron.check.linearizability;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The presence of one item in a set, or in a list that grows. */
@@ -13,20 +14,23 @@ record ItemWithin(Value item) implements Aspect {
     private static final Value IN = Value.of(true);
     private static final Value OUT = Value.of(false);
 
-    /** All items in the commands and answers; empty if the object is neither a set nor a list. */
-    static List<ItemWithin> of(List<Operation> all) {
-        Set<Value> items = new LinkedHashSet<>();
+    /** All items in the commands and answers, each with its changes; empty if the object is neither a set nor a list. */
+    static Map<ItemWithin, List<Operation>> changes(List<Operation> all) {
+        Map<ItemWithin, List<Operation>> changes = new LinkedHashMap<>();
         for (Operation operation : all) {
             Value item = itemOf(operation.command());
             if (item != null) {
-                items.add(item);
+                changes.computeIfAbsent(new ItemWithin(item), unused -> new ArrayList<>())
+                        .add(operation);
             } else if (operation.isRead()) {
-                items.addAll(within(operation.value()));
+                within(operation.value())
+                        .forEach(read -> changes.computeIfAbsent(
+                                new ItemWithin(read), unused -> new ArrayList<>()));
             } else {
-                return List.of();
+                return new LinkedHashMap<>();
             }
         }
-        return items.stream().map(ItemWithin::new).toList();
+        return changes;
     }
 
     private static @Nullable Value itemOf(Command command) {

@@ -198,7 +198,8 @@ final class JustInTimeSearch {
      * because some configurations were left out.
      */
     private boolean outOfMemory() {
-        outOfMemory |= visited.bytes() + current.bytes() + closed.bytes() > budget.bytes();
+        outOfMemory |= visited.bytes() + current.bytes() + closed.bytes() + effects.bytes()
+                > budget.bytes();
         return outOfMemory;
     }
 

@@ -1,6 +1,7 @@
 package dev.anachron.check.linearizability;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The property is local: a history is linearizable if every object is. So objects are judged one
  * by one, and the verdict names the first breach of all registers. {@link Zones} decides registers
- * with unique written values, {@link UniqueQueue} decides queues that keep their order, and
+ * with unique written values, {@link UniqueQueue} decides queues that keep their order,
+ * {@link GrowingCollection} decides large sets and lists that only grow, and
  * {@linkplain Widening a search} decides everything else.
  */
 public final class Linearizable implements Checker {
@@ -87,11 +89,19 @@ public final class Linearizable implements Checker {
                 return invalid(
                         new Wording(overtaking.sentence(), told(history, overtaking.operations())));
             }
-            Schedule schedule = schedule(operations);
+            GrowingCollection collection = operations.size() < GrowingCollection.LARGE
+                    ? null
+                    : GrowingCollection.of(operations);
+            if (collection != null && collection.conflictingItems().isEmpty()) {
+                continue;
+            }
+            Schedule schedule = schedule(collection == null ? operations : collection.breach());
             Found found = Widening.run(schedule, budget);
             explored += found.explored();
             if (found.illegal()) {
-                return invalid(history, operations, schedule, found);
+                return collection == null
+                        ? invalid(history, operations, schedule, found)
+                        : invalid(history, collection, schedule, found);
             }
             Wording seen = found.legal() ? null : byLastRead(history, operations);
             if (seen != null) {
@@ -182,12 +192,32 @@ public final class Linearizable implements Checker {
      */
     private static Verdict invalid(
             History history, List<Operation> operations, Schedule schedule, Found found) {
-        List<Operation> told = told(history, operations);
-        Wording wording = Wording.simple(List.of(history.operation(found.stuck())), told);
-        if (wording == null) {
-            wording = Wording.of(core(schedule, found, told), told);
+        return invalid(wording(told(history, operations), schedule, found));
+    }
+
+    /** The verdict on a breach in a large collection, in the terms of the items that matter. */
+    private static Verdict invalid(
+            History history, GrowingCollection collection, Schedule schedule, Found found) {
+        List<Operation> told = new ArrayList<>();
+        for (Operation one : collection.breach()) {
+            Operation whole = history.operation(one.id());
+            told.add(one.at(whole.invokedNanos(), whole.returnedNanos()));
         }
-        return invalid(wording);
+        Wording wording = wording(told, schedule, found);
+        List<String> items = collection.conflictingItems().stream()
+                .map(Value::text)
+                .distinct()
+                .toList();
+        return invalid(new Wording(
+                wording.sentence() + " Reads are shown with only the items that matter: "
+                        + String.join(" and ", items) + ".",
+                wording.operations()));
+    }
+
+    private static Wording wording(List<Operation> told, Schedule schedule, Found found) {
+        Wording simple = Wording.simple(
+                told.stream().filter(one -> one.id() == found.stuck()).toList(), told);
+        return simple != null ? simple : Wording.of(core(schedule, found, told), told);
     }
 
     private static Verdict invalid(Wording wording) {

@@ -7,6 +7,7 @@ import dev.anachron.history.Outcome;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,10 +26,13 @@ final class Unaccounted {
     private final List<Operation> all;
     private final List<Operation> latestFirst;
 
-    private Unaccounted(Aspect aspect, List<Operation> all, List<Operation> latestFirst) {
+    private Unaccounted(Aspect aspect, List<Operation> all) {
         this.aspect = aspect;
         this.all = all;
-        this.latestFirst = latestFirst;
+        this.latestFirst = all.stream()
+                .filter(Operation::ok)
+                .sorted(Comparator.comparingLong(Operation::returnedNanos).reversed())
+                .toList();
     }
 
     /**
@@ -46,19 +50,30 @@ final class Unaccounted {
     static @Nullable Wording of(List<Operation> seers, List<Operation> operations) {
         List<Operation> all =
                 operations.stream().filter(o -> o.outcome() != Outcome.FAIL).toList();
-        List<Operation> latestFirst = all.stream()
-                .filter(Operation::ok)
-                .sorted(Comparator.comparingLong(Operation::returnedNanos).reversed())
-                .toList();
-        List<? extends Aspect> aspects =
-                WholeValue.of(all) ? List.of(new WholeValue()) : ItemWithin.of(all);
-        for (Aspect aspect : aspects) {
-            Unaccounted unaccounted = new Unaccounted(aspect, all, latestFirst);
-            for (int i = seers.size() - 1; i >= 0; i--) {
-                Wording wording = unaccounted.seenBy(seers.get(i));
-                if (wording != null) {
-                    return wording;
-                }
+        if (WholeValue.of(all)) {
+            return new Unaccounted(new WholeValue(), all).seenBy(seers);
+        }
+        // Only reads and its own changes matter to an item, which keeps a large set from taking
+        // quadratic time.
+        List<Operation> reads = all.stream().filter(Operation::isRead).toList();
+        for (Map.Entry<ItemWithin, List<Operation>> item :
+                ItemWithin.changes(all).entrySet()) {
+            List<Operation> relevant = Stream.concat(reads.stream(), item.getValue().stream())
+                    .sorted(Comparator.comparingInt(Operation::id))
+                    .toList();
+            Wording wording = new Unaccounted(item.getKey(), relevant).seenBy(seers);
+            if (wording != null) {
+                return wording;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Wording seenBy(List<Operation> seers) {
+        for (int i = seers.size() - 1; i >= 0; i--) {
+            Wording wording = seenBy(seers.get(i));
+            if (wording != null) {
+                return wording;
             }
         }
         return null;

@@ -6,6 +6,7 @@ import dev.anachron.check.Dossier.Question;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Span;
+import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -85,13 +86,14 @@ public final class ElectionTimes {
         if (run.parts().stream()
                 .flatMap(part -> part.timeline().leaderships().stream())
                 .noneMatch(leadership -> leadership.endedBy(Change.CRASHED))) {
-            return List.of(); // without reading messages, for which a sweep repeats the run
+            return List.of(); // without reading messages
         }
         List<ElectionTimes> byShard = run.parts().stream()
                 .map(part -> new ElectionTimes(part.timeline()))
                 .toList();
         Iterator<ElectionTimes> inOrder = byShard.iterator();
-        run.trace().deal(shard -> inOrder.next()::see);
+        new Trace(run.trace().events().aboutLeaders(), "", run.trace().shards())
+                .deal(shard -> inOrder.next()::see);
         return byShard.stream().flatMap(one -> one.times.stream()).toList();
     }
 

@@ -11,9 +11,11 @@ import java.util.List;
 
 /** The removed items that came back into carts. */
 public final class ReturnedItems implements CountedErrors {
+    public static final String NAME = "returned-items";
+
     @Override
     public String name() {
-        return "returned-items";
+        return NAME;
     }
 
     @Override

@@ -104,6 +104,15 @@ public record Isolation(Level level, String promise, Forbids forbids, Time time)
         return level.name();
     }
 
+    /** The name of the level that forbids the same cycles, with the order of real time. */
+    public String inRealTime() {
+        return ALL.values().stream()
+                .filter(other -> other.forbids == forbids && other.time == Time.REAL)
+                .findFirst()
+                .orElseThrow()
+                .name();
+    }
+
     /** The map that these verdicts are on: that of the levels for transactions, that of the models for anything else. */
     public static LevelMap map(Map<String, Verdict> verdicts) {
         return verdicts.containsKey(SERIALIZABLE) ? USUAL : Lattice.MAP;

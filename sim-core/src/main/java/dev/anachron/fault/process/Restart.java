@@ -10,11 +10,11 @@ import dev.anachron.trace.FaultType;
 
 import java.util.List;
 
-/** Crashed processes start again with the data on their disks. */
+/** Processes stop, unless they are down already, and start again at once with the data on their disks. */
 public record Restart(List<String> targets) implements Fault {
     public static final FaultKind KIND = new FaultKind(
             "restart",
-            "Starts crashed processes again, from their disks.",
+            "Stops running processes, and starts them and crashed ones at once from their disks.",
             FaultKind.Shape.TARGETS,
             List.of(),
             false,
@@ -33,6 +33,7 @@ public record Restart(List<String> targets) implements Fault {
     @Override
     public Strike inject(World world) {
         List<NodeId> nodes = Targets.resolve(world, targets);
+        nodes.forEach(world::crash);
         nodes.forEach(world::restart);
         return Strike.instant("restart " + Targets.text(nodes), nodes).toldByProcesses();
     }

@@ -78,8 +78,7 @@ public record Upgrade(
         if (nodes.isEmpty()) {
             return Strike.instant(what, nodes).toldByProcesses();
         }
-        long turns = backNanos == 0 ? nodes.size() : (backNanos + everyNanos - 1) / everyNanos;
-        List<NodeId> upgraded = nodes.subList(0, (int) Math.min(nodes.size(), turns));
+        List<NodeId> upgraded = nodes.subList(0, turns(nodes.size()));
         restart(world, upgraded, version);
         if (backNanos > 0) {
             world.after(backNanos, () -> restart(world, upgraded, OLD));
@@ -94,6 +93,13 @@ public record Upgrade(
                                         : ", and " + SimTime.span(backNanos)
                                                 + " later their return to the old one."),
                         "");
+    }
+
+    /** How many of these nodes have their turn before the way back begins. */
+    public int turns(int nodes) {
+        return backNanos == 0
+                ? nodes
+                : (int) Math.min(nodes, (backNanos + everyNanos - 1) / everyNanos);
     }
 
     private void restart(World world, List<NodeId> nodes, String with) {

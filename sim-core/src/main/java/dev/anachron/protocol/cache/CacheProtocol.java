@@ -4,10 +4,12 @@ import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.FinalState;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Timer;
@@ -22,24 +24,31 @@ import java.util.TreeMap;
 public final class CacheProtocol implements Protocol {
     private static final List<Setting> SETTINGS = List.of(
             Setting.duration(
-                    "ttl",
-                    "5s",
-                    "How long after the origin gave it away a cache answers from a copy."),
+                            "ttl",
+                            "5s",
+                            "How long after the origin gave it away a cache answers from a copy.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.flag(
-                    "layers",
-                    "false",
-                    "Whether each cache asks the node before it, as a resolver asks another one, and not the"
-                            + " origin."),
+                            "layers",
+                            "false",
+                            "Whether each cache asks the node before it, as a resolver asks another one, and not the"
+                                    + " origin.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.duration(
-                    "fetch-timeout",
-                    "500ms",
-                    "After how long without an answer a cache fetches again."),
+                            "fetch-timeout",
+                            "500ms",
+                            "After how long without an answer a cache fetches again.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.flag(
-                    "serve-stale",
-                    "false",
-                    "Whether a cache then answers from a copy that is too old (RFC 8767)."),
+                            "serve-stale",
+                            "false",
+                            "Whether a cache then answers from a copy that is too old (RFC 8767).")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.flag(
-                    "invalidate", "false", "Whether the origin tells all caches of each change."),
+                            "invalidate",
+                            "false",
+                            "Whether the origin tells all caches of each change.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.duration(
                     "gossip",
                     "0ms",
@@ -62,6 +71,11 @@ public final class CacheProtocol implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return List.of(KeptPromises.of("durability"));
+    }
+
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        return Liveness.ALL_NODES;
     }
 
     @Override

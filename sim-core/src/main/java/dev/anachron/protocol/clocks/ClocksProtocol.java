@@ -1,6 +1,8 @@
 package dev.anachron.protocol.clocks;
 
+import dev.anachron.spi.Deployment;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
@@ -63,6 +65,11 @@ public final class ClocksProtocol implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
+    }
+
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        return Liveness.NONE;
     }
 
     @Override

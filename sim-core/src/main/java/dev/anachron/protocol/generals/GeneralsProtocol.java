@@ -4,10 +4,12 @@ import dev.anachron.base.NodeId;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
@@ -36,7 +38,10 @@ public final class GeneralsProtocol implements Protocol {
                     "0",
                     "How many generals, the last ones, tell each of the others something else."),
             Setting.flag(
-                    "disloyal-commander", "false", "Whether the commander is one of the traitors."),
+                            "disloyal-commander",
+                            "false",
+                            "Whether the commander is one of the traitors.")
+                    .needing(Requirement.above("traitors", 0)),
             Setting.names(
                     "bugs",
                     Arrays.stream(Bug.values()).map(Bug::text).toList(),
@@ -56,6 +61,11 @@ public final class GeneralsProtocol implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
+    }
+
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        return Liveness.NONE;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.anachron.protocol.gossip;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.crdt.Types;
 import dev.anachron.protocol.gossip.Replica.Style;
 import dev.anachron.spi.Demand;
@@ -7,11 +8,13 @@ import dev.anachron.spi.Deployment;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.FinalState;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Precondition;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
@@ -27,19 +30,28 @@ public final class GossipProtocol implements Protocol {
     private static final List<Setting> SETTINGS = List.of(
             Setting.duration("interval", "100ms", "How often a replica gossips with others."),
             Setting.number(
-                    "partners", "1", "With how many others, which it chooses at random each time."),
+                            "partners",
+                            "1",
+                            "With how many others, which it chooses at random each time.")
+                    .needing(Requirement.SEVERAL_NODES),
             choice(
                     "style",
                     Style.values(),
                     "Whether it sends its state, asks for the other one's, or both."),
             choice(
-                    "counters",
-                    Types.Counters.values(),
-                    "The type of counters: one that can shrink, too, or one that only grows."),
+                            "counters",
+                            Types.Counters.values(),
+                            "The type of counters: one that can shrink, too, or one that only grows.")
+                    .needing(Requirement.command(
+                            Command.Add.class, "a client that adds to a counter")),
             choice(
-                    "sets",
-                    Types.Sets.values(),
-                    "The type of sets: one from which items can be removed, or one that only grows."),
+                            "sets",
+                            Types.Sets.values(),
+                            "The type of sets: one from which items can be removed, or one that only grows.")
+                    .needing(Requirement.command(
+                                    Command.Insert.class, "a client that inserts into a set")
+                            .or(Requirement.command(
+                                    Command.Remove.class, "one that removes from it"))),
             Setting.names(
                     "bugs",
                     Arrays.stream(Bug.values()).map(Bug::text).toList(),
@@ -67,6 +79,11 @@ public final class GossipProtocol implements Protocol {
         return List.of(KeptPromises.of("durability")
                 .when(Precondition.NO_RETRY)
                 .unless(FailureMode.WRONG_CLOCKS));
+    }
+
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        return Liveness.majority(deployment).converging();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.anachron.protocol.labstore;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
@@ -55,6 +56,11 @@ public final class LabProtocol implements Protocol {
     }
 
     @Override
+    public Liveness liveness(Deployment deployment) {
+        return Liveness.NONE;
+    }
+
+    @Override
     public List<Setting> settings() {
         return SETTINGS;
     }
@@ -89,6 +95,11 @@ public final class LabProtocol implements Protocol {
             }
         }
         return objections;
+    }
+
+    @Override
+    public boolean usesDisks() {
+        return false;
     }
 
     @Override

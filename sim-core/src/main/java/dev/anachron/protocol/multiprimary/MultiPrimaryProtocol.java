@@ -3,10 +3,12 @@ package dev.anachron.protocol.multiprimary;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
@@ -30,11 +32,17 @@ public final class MultiPrimaryProtocol implements Protocol {
                             + " or objects are of types that merge them (CRDTs); or (wrong) the one that arrives"
                             + " last wins."),
             Setting.choice(
-                    "clock",
-                    "wall",
-                    List.of("wall", HYBRID),
-                    "Where changes get their times from: the primary's wall clock; or that clock, but never behind a"
-                            + " change that the primary knows of."),
+                            "clock",
+                            "wall",
+                            List.of("wall", HYBRID),
+                            "Where changes get their times from: the primary's wall clock; or that clock, but never behind a"
+                                    + " change that the primary knows of.")
+                    .needing(new Requirement(
+                            "other 'conflicts' than 'merge', whose clock is always hybrid",
+                            situation -> !situation
+                                    .settings()
+                                    .choice("conflicts")
+                                    .equals(Spelling.of(Conflicts.MERGE)))),
             Setting.duration(
                     "exchange",
                     "200ms",
@@ -66,6 +74,14 @@ public final class MultiPrimaryProtocol implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
+    }
+
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        Liveness majority = Liveness.majority(deployment);
+        return deployment.settings().choice("conflicts").equals("last-arrival-wins")
+                ? majority
+                : majority.converging();
     }
 
     @Override

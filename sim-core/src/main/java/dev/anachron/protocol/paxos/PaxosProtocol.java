@@ -7,6 +7,7 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Timer;
@@ -36,10 +37,11 @@ public final class PaxosProtocol implements Protocol {
                     "How often the distinguished proposer makes itself heard; where all propose, how often a"
                             + " node asks another one what has been chosen."),
             Setting.duration(
-                    "back-off",
-                    "20ms",
-                    "Where all propose: how long at most one that was refused waits until it tries again;"
-                            + " twice as long after each further refusal."),
+                            "back-off",
+                            "20ms",
+                            "Where all propose: how long at most one that was refused waits until it tries again;"
+                                    + " twice as long after each further refusal.")
+                    .needing(Requirement.choice("proposers", Rules.ALL)),
             Setting.names(
                     "bugs",
                     Arrays.stream(Bug.values()).map(Bug::text).toList(),

@@ -4,6 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
@@ -46,6 +47,11 @@ public final class PbftProtocol implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
+    }
+
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        return Liveness.despite((deployment.nodes().size() - 1) / 3);
     }
 
     @Override

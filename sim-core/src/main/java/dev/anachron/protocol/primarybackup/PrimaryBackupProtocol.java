@@ -3,48 +3,64 @@ package dev.anachron.protocol.primarybackup;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
+import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
-
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Primary-backup replication, with its settings in scenarios. */
 public final class PrimaryBackupProtocol implements Protocol {
+    /** The primary can be replaced, or has a lease that can end. Watchers keep their timers even if they do not decide. */
+    private static final Requirement PRIMARY_CAN_END = new Requirement(
+                    "a 'failover' other than 'none'",
+                    situation -> !situation.settings().choice("failover").equals("none")
+                            || situation.settings().number("watchers") > 0)
+            .inAnyVersion()
+            .or(Requirement.choice("fencing", "lease"))
+            .or(Requirement.failure(FailureMode.RECONFIGURATION, "the fault 'transfer'"));
+
     private static final List<Setting> SETTINGS = List.of(
             Setting.choice(
-                    "replication",
-                    "async",
-                    words(Rules.Wait.values()),
-                    "How many backups must have a change before the primary acknowledges it: all of them,"
-                            + " as many as 'acks' says, or none."),
-            Setting.number("acks", "1", "How many backups must have a change, with 'semi-sync'."),
+                            "replication",
+                            "async",
+                            words(Rules.Wait.values()),
+                            "How many backups must have a change before the primary acknowledges it: all of them,"
+                                    + " as many as 'acks' says, or none.")
+                    .needing(Requirement.SEVERAL_NODES),
+            Setting.number("acks", "1", "How many backups must have a change, with 'semi-sync'.")
+                    .needing(Requirement.choice("replication", "semi-sync")),
             Setting.choice(
-                    "backups-acknowledge",
-                    "saved",
-                    words(Rules.Acknowledges.values()),
-                    "When a backup acknowledges a change: when it is on its disk; before that, so that"
-                            + " it can be lost there; or when its reads show it, which can be before the"
-                            + " client's acknowledgement."),
+                            "backups-acknowledge",
+                            "saved",
+                            words(Rules.Acknowledges.values()),
+                            "When a backup acknowledges a change: when it is on its disk; before that, so that"
+                                    + " it can be lost there; or when its reads show it, which can be before the"
+                                    + " client's acknowledgement.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.duration(
                     "replay-after",
                     "",
                     "How long a backup waits before its reads show a change, as PostgreSQL's standbys do."
                             + " Without it, they show changes that the primary has acknowledged."),
             Setting.duration(
-                    "degrade-after",
-                    "",
-                    "How long the primary waits for the acknowledgements that it needs before it goes on"
-                            + " without them, silently, until its backups have caught up (MySQL's"
-                            + " rpl_semi_sync_source_timeout). Without it, it waits for ever."),
+                            "degrade-after",
+                            "",
+                            "How long the primary waits for the acknowledgements that it needs before it goes on"
+                                    + " without them, silently, until its backups have caught up (MySQL's"
+                                    + " rpl_semi_sync_source_timeout). Without it, it waits for ever.")
+                    .needing(Requirement.choice("replication", "sync", "semi-sync")),
             Setting.duration("heartbeat", "50ms", "How often the primary makes itself heard."),
             Setting.choice(
                     "failover",
@@ -60,38 +76,53 @@ public final class PrimaryBackupProtocol implements Protocol {
                             + " Sentinel, an orchestrator or Kafka's controllers do. They decide with"
                             + " 'failover: watchers'."),
             Setting.choice(
-                    "promotes",
-                    "furthest-log",
-                    words(Rules.Promotes.values()),
-                    "Whom watchers promote, of the replicas that they hear: the one whose log goes"
-                            + " furthest; the first; one that was in sync when they last heard the old"
-                            + " primary (Kafka's in-sync replicas); or one that has all that was done then"
-                            + " (Kafka's eligible leader replicas, KIP-966)."),
+                            "promotes",
+                            "furthest-log",
+                            words(Rules.Promotes.values()),
+                            "Whom watchers promote, of the replicas that they hear: the one whose log goes"
+                                    + " furthest; the first; one that was in sync when they last heard the old"
+                                    + " primary (Kafka's in-sync replicas); or one that has all that was done then"
+                                    + " (Kafka's eligible leader replicas, KIP-966).")
+                    .needing(Requirement.choice("failover", "watchers")),
             Setting.flag(
-                    "ask-replicas",
-                    "false",
-                    "Whether watchers that miss the primary also need every replica that they hear to miss"
-                            + " it before they promote another one, as Orchestrator does. Without it their"
-                            + " own view decides."),
+                            "ask-replicas",
+                            "false",
+                            "Whether watchers that miss the primary also need every replica that they hear to miss"
+                                    + " it before they promote another one, as Orchestrator does. Without it their"
+                                    + " own view decides.")
+                    .needing(Requirement.choice("failover", "watchers")),
             Setting.duration(
-                    "tell-after",
-                    "0ms",
-                    "How long after they hear an old primary again watchers tell it that its epoch is"
-                            + " over. Until then it takes changes."),
+                            "tell-after",
+                            "0ms",
+                            "How long after they hear an old primary again watchers tell it that its epoch is"
+                                    + " over. Until then it takes changes.")
+                    .needing(Requirement.choice("failover", "watchers")),
             Setting.range(
-                    "failover-after",
-                    "300ms..450ms",
-                    "How long a backup waits for its primary before it takes it for dead, drawn each time."),
+                            "failover-after",
+                            "300ms..450ms",
+                            "How long a backup waits for its primary before it takes it for dead, drawn each time.")
+                    .needing(PRIMARY_CAN_END),
             Setting.choice(
-                    "fencing",
-                    "told",
-                    words(Rules.Fencing.values()),
-                    "What stops a primary whose epoch is over: nothing; the first node that tells it; or"
-                            + " that no majority has answered it for the least 'failover-after', too."),
+                            "fencing",
+                            "told",
+                            words(Rules.Fencing.values()),
+                            "What stops a primary whose epoch is over: nothing; the first node that tells it; or"
+                                    + " that no majority has answered it for the least 'failover-after', too.")
+                    .needing(PRIMARY_CAN_END),
             Setting.names(
-                    "bugs",
-                    words(Bug.values()),
-                    "Rules to break, for scenarios that show why they are needed."));
+                            "bugs",
+                            words(Bug.values()),
+                            "Rules to break, for scenarios that show why they are needed.")
+                    .eachNeeding(Bug.values(), PrimaryBackupProtocol::requirement));
+
+    /** The setting in whose rules a bug is; null if they always apply. */
+    private static @Nullable Requirement requirement(Bug bug) {
+        return switch (bug) {
+            case ACK_HALF -> Requirement.choice("replication", "sync");
+            case PROMOTE_LONGEST_LOG -> Requirement.choice("failover", "majority");
+            default -> null;
+        };
+    }
 
     @Override
     public String name() {
@@ -107,6 +138,18 @@ public final class PrimaryBackupProtocol implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
+    }
+
+    /** Only a failover by majority is certain to find a new primary after a hand-over that was lost. */
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        Settings settings = deployment.settings();
+        if (!settings.choice("failover").equals("majority")) {
+            return Liveness.NONE;
+        }
+        return settings.choice("replication").equals("async")
+                ? Liveness.majority(deployment)
+                : Liveness.ALL_NODES;
     }
 
     @Override

@@ -1,13 +1,16 @@
 package dev.anachron.protocol.quorum;
 
+import dev.anachron.base.Command;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
@@ -19,6 +22,9 @@ import java.util.List;
 /** A store without a leader, with N, R and W. */
 public final class QuorumProtocol implements Protocol {
     static final String PER_REGION = "replicas-per-region";
+
+    private static final Requirement JOINING_IN_TIME = Requirement.reached(
+            "joining-at", "'joining-at' before the end of the run; the nodes never join");
 
     private static final List<Setting> SETTINGS = List.of(
             Setting.nodes(
@@ -37,13 +43,17 @@ public final class QuorumProtocol implements Protocol {
                     "How many replicas an object has in each region, instead of 'replicas' (Cassandra's"
                             + " NetworkTopologyStrategy)."),
             Setting.number(
-                    "read-quorum",
-                    "",
-                    "R: how many replicas answer a read at level strong; a majority without it."),
+                            "read-quorum",
+                            "",
+                            "R: how many replicas answer a read at level strong; a majority without it.")
+                    .needing(new Requirement(
+                            "reads at level 'strong', or writes at that level that read first",
+                            QuorumProtocol::readsStrongly)),
             Setting.number(
-                    "write-quorum",
-                    "",
-                    "W: how many replicas acknowledge a write at level strong; a majority without it."),
+                            "write-quorum",
+                            "",
+                            "W: how many replicas acknowledge a write at level strong; a majority without it.")
+                    .needing(Requirement.level(ConsistencyLevel.STRONG)),
             Setting.choice(
                     "order",
                     "clock",
@@ -66,45 +76,55 @@ public final class QuorumProtocol implements Protocol {
                             + " coordinator; or the same by dotted version vectors. Versions of which"
                             + " neither replaces the other are kept and read side by side."),
             Setting.choice(
-                    "deletes",
-                    "tombstone",
-                    List.of("tombstone", "forget"),
-                    "What a replica does when an object is deleted: it keeps a mark; or (wrong) it"
-                            + " removes the object and remembers nothing."),
+                            "deletes",
+                            "tombstone",
+                            List.of("tombstone", "forget"),
+                            "What a replica does when an object is deleted: it keeps a mark; or (wrong) it"
+                                    + " removes the object and remembers nothing.")
+                    .needing(Requirement.command(Command.Delete.class, "a client that deletes")),
             Setting.duration(
-                    "tombstone-expiry",
-                    "0ms",
-                    "After how long a replica removes the mark (Cassandra's gc_grace_seconds); 0ms for"
-                            + " never."),
+                            "tombstone-expiry",
+                            "0ms",
+                            "After how long a replica removes the mark (Cassandra's gc_grace_seconds); 0ms for"
+                                    + " never.")
+                    .needing(Requirement.command(Command.Delete.class, "a client that deletes")),
             Setting.duration(
-                    "anti-entropy",
-                    "0ms",
-                    "How often each replica compares all that it has with another one, by Merkle trees"
-                            + " (Dynamo, section 4.7); 0ms for never."),
+                            "anti-entropy",
+                            "0ms",
+                            "How often each replica compares all that it has with another one, by Merkle trees"
+                                    + " (Dynamo, section 4.7); 0ms for never.")
+                    .needing(
+                            Requirement.SEVERAL_NODES,
+                            Requirement.reached(
+                                    "anti-entropy", "an interval shorter than the run")),
             Setting.choice(
-                    "reads-from",
-                    "all",
-                    words(Rules.Contact.values()),
-                    "Whom a read asks: all replicas, and the first R answers count; or R of them,"
-                            + " drawn or always the first."),
+                            "reads-from",
+                            "all",
+                            words(Rules.Contact.values()),
+                            "Whom a read asks: all replicas, and the first R answers count; or R of them,"
+                                    + " drawn or always the first.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.choice(
-                    "writes-to",
-                    "all",
-                    words(Rules.Contact.values()),
-                    "Whom a write is sent to, in the same way."),
+                            "writes-to",
+                            "all",
+                            words(Rules.Contact.values()),
+                            "Whom a write is sent to, in the same way.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.choice(
-                    "read-repair",
-                    "none",
-                    words(Rules.Repair.values()),
-                    "What a read does about replicas that are behind: nothing; bring them up to date"
-                            + " after the answer; or before it, until a write quorum has it (the"
-                            + " write-back of ABD)."),
+                            "read-repair",
+                            "none",
+                            words(Rules.Repair.values()),
+                            "What a read does about replicas that are behind: nothing; bring them up to date"
+                                    + " after the answer; or before it, until a write quorum has it (the"
+                                    + " write-back of ABD).")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.choice(
-                    "read-rule",
-                    "newest",
-                    words(Rules.Answer.values()),
-                    "Which of the answers a read returns: the newest version, or (wrong) the value"
-                            + " that most replicas have, or (wrong) the first that is not nothing."),
+                            "read-rule",
+                            "newest",
+                            words(Rules.Answer.values()),
+                            "Which of the answers a read returns: the newest version, or (wrong) the value"
+                                    + " that most replicas have, or (wrong) the first that is not nothing.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.choice(
                     "ties",
                     "coordinator",
@@ -117,29 +137,45 @@ public final class QuorumProtocol implements Protocol {
                     "",
                     "How many of the nodes that hold data, the last ones, join while the store is in"
                             + " use: from then on objects have other replicas."),
-            Setting.duration("joining-at", "0ms", "When they join, by each node's own clock."),
+            Setting.duration("joining-at", "0ms", "When they join, by each node's own clock.")
+                    .needing(Requirement.above("joining", 0), JOINING_IN_TIME),
             Setting.choice(
-                    "ring-change",
-                    "in-steps",
-                    List.of("in-steps", RingChange.AT_ONCE),
-                    "How they join: writes go to old and new replicas; then existing data is copied; then"
-                            + " reads go to the new replicas; then the old ones delete their data. Or"
-                            + " (wrong) all at once, and nothing is copied."),
-            Setting.duration("ring-delay", "1s", "How long each of these steps takes."),
+                            "ring-change",
+                            "in-steps",
+                            List.of("in-steps", RingChange.AT_ONCE),
+                            "How they join: writes go to old and new replicas; then existing data is copied; then"
+                                    + " reads go to the new replicas; then the old ones delete their data. Or"
+                                    + " (wrong) all at once, and nothing is copied.")
+                    .needing(Requirement.above("joining", 0)),
+            Setting.duration("ring-delay", "1s", "How long each of these steps takes.")
+                    .needing(
+                            Requirement.above("joining", 0),
+                            Requirement.choice("ring-change", "in-steps"),
+                            JOINING_IN_TIME),
             Setting.choice(
-                    "serial-reads",
-                    "propose",
-                    words(Rules.SerialReads.values()),
-                    "What ends a read at level serial, and a condition that is not met: a majority"
-                            + " agrees on what was found, so that nothing which a minority accepted"
-                            + " before can be finished later; it does so only if replicas differ"
-                            + " (Cassandra before CASSANDRA-12126); or (wrong) nothing, and what was"
-                            + " found may be known to one replica only."),
+                            "serial-reads",
+                            "propose",
+                            words(Rules.SerialReads.values()),
+                            "What ends a read at level serial, and a condition that is not met: a majority"
+                                    + " agrees on what was found, so that nothing which a minority accepted"
+                                    + " before can be finished later; it does so only if replicas differ"
+                                    + " (Cassandra before CASSANDRA-12126); or (wrong) nothing, and what was"
+                                    + " found may be known to one replica only.")
+                    .needing(Requirement.level(Quorums.SERIAL)
+                            .or(new Requirement(
+                                    "with a condition",
+                                    situation -> situation
+                                                    .commands()
+                                                    .contains(Command.CompareAndSet.class)
+                                            || situation
+                                                    .commands()
+                                                    .contains(Command.PutIfAbsent.class)))),
             Setting.flag(
-                    "hints",
-                    "false",
-                    "Whether a coordinator keeps for a replica what that did not acknowledge, and"
-                            + " hands it over later."),
+                            "hints",
+                            "false",
+                            "Whether a coordinator keeps for a replica what that did not acknowledge, and"
+                                    + " hands it over later.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.flag(
                     "sloppy",
                     "false",
@@ -151,14 +187,19 @@ public final class QuorumProtocol implements Protocol {
                     "request-timeout",
                     "5s",
                     "After how long from then a coordinator forgets a request that too few answered."),
-            Setting.duration("handoff", "1s", "How often hints are sent to where they belong."),
+            Setting.duration("handoff", "1s", "How often hints are sent to where they belong.")
+                    .needing(Requirement.flag("hints").or(Requirement.flag("sloppy"))),
             Setting.duration(
-                    "hint-expiry", "0ms", "After how long a hint is thrown away; 0ms for never."),
+                            "hint-expiry",
+                            "0ms",
+                            "After how long a hint is thrown away; 0ms for never.")
+                    .needing(Requirement.flag("hints").or(Requirement.flag("sloppy"))),
             Setting.duration(
-                    "hint-window",
-                    "0ms",
-                    "No new hints are kept for a replica while its oldest one is older than this;"
-                            + " 0ms for no limit."));
+                            "hint-window",
+                            "0ms",
+                            "No new hints are kept for a replica while its oldest one is older than this;"
+                                    + " 0ms for no limit.")
+                    .needing(Requirement.flag("hints").or(Requirement.flag("sloppy"))));
 
     @Override
     public String name() {
@@ -174,6 +215,12 @@ public final class QuorumProtocol implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
+    }
+
+    /** A level such as {@code all} needs every replica. */
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        return Liveness.ALL_NODES;
     }
 
     @Override
@@ -211,6 +258,15 @@ public final class QuorumProtocol implements Protocol {
     @Override
     public Node create(NodeContext context) {
         return new QuorumNode(context);
+    }
+
+    /** Whether a coordinator may ask R replicas; see {@link Rules#readsBefore}. */
+    private static boolean readsStrongly(Requirement.Situation situation) {
+        boolean plain = Rules.of(situation.settings()).order() != Rules.Order.READ_FIRST
+                && List.of(Command.Read.class, Command.Write.class, Command.Delete.class)
+                        .containsAll(situation.commands());
+        return (plain ? situation.readLevels() : situation.levels())
+                .contains(ConsistencyLevel.STRONG);
     }
 
     private static <E extends Enum<E>> List<String> words(E[] values) {

@@ -95,6 +95,7 @@ final class Elections {
         }
         if (!server.mayStand()) {
             reasons.mayNotStand(out);
+            server.forgetLeaderUnlessMember();
             server.resetElectionTimer(out);
         } else if (server.settings.preVote()) {
             becomePreCandidate(out);

@@ -3,18 +3,21 @@ package dev.anachron.protocol.raft;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
+import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Timer;
-
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Raft, with its settings in scenarios. */
 public final class RaftProtocol implements Protocol {
@@ -65,12 +68,14 @@ public final class RaftProtocol implements Protocol {
                     "The number of members, the last ones, that vote and keep nothing but their votes, as arbiters of"
                             + " MongoDB do. Entries are committed when the others are a majority of all members."),
             Setting.choice(
-                    "membership-change",
-                    "one-server",
-                    List.of("one-server", "joint"),
-                    "How members change: one server at a time (dissertation, section 4.1), or any number at once,"
-                            + " with majorities of the old and the new members in between (joint consensus, section"
-                            + " 6 of the paper)."),
+                            "membership-change",
+                            "one-server",
+                            List.of("one-server", "joint"),
+                            "How members change: one server at a time (dissertation, section 4.1), or any number at once,"
+                                    + " with majorities of the old and the new members in between (joint consensus, section"
+                                    + " 6 of the paper).")
+                    .needing(Requirement.failure(
+                            FailureMode.RECONFIGURATION, "the fault 'membership'")),
             Setting.nodes(
                     "preferred",
                     "0",
@@ -83,14 +88,16 @@ public final class RaftProtocol implements Protocol {
                             + " CockroachDB does: it passes writes to the leader, and answers reads from its own"
                             + " state. It keeps the lease all the time. With 0 the leader serves clients."),
             Setting.number(
-                    "entries-per-message",
-                    "64",
-                    "The largest number of entries in one AppendEntries."),
+                            "entries-per-message",
+                            "64",
+                            "The largest number of entries in one AppendEntries.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.flag(
-                    "pipelining",
-                    "false",
-                    "Whether a leader sends more entries before the last ones are acknowledged. For links that keep"
-                            + " the order of messages."),
+                            "pipelining",
+                            "false",
+                            "Whether a leader sends more entries before the last ones are acknowledged. For links that keep"
+                                    + " the order of messages.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.choice(
                     "reads",
                     "read-index",
@@ -98,44 +105,53 @@ public final class RaftProtocol implements Protocol {
                     "How a leader answers a strong read: from its own state without a check; after a round of "
                             + "heartbeats that a majority acknowledged; under a lease; or through the log."),
             Setting.choice(
-                    "lease-clock",
-                    "monotonic",
-                    List.of("monotonic", "wall"),
-                    "The clock by which a leader measures its lease: the monotonic clock of its timers, or (wrong)"
-                            + " the wall clock, which can be set. Voters always use their monotonic clocks."),
+                            "lease-clock",
+                            "monotonic",
+                            List.of("monotonic", "wall"),
+                            "The clock by which a leader measures its lease: the monotonic clock of its timers, or (wrong)"
+                                    + " the wall clock, which can be set. Voters always use their monotonic clocks.")
+                    .needing(Requirement.choice("reads", "lease")),
             Setting.duration(
-                    "lease",
-                    "0ms",
-                    "How long a lease lasts. With 0ms that is the shortest election timeout, less the"
-                            + " clocks' drift. A longer one is a mistake: others may be elected before it ends."),
+                            "lease",
+                            "0ms",
+                            "How long a lease lasts. With 0ms that is the shortest election timeout, less the"
+                                    + " clocks' drift. A longer one is a mistake: others may be elected before it ends.")
+                    .needing(Requirement.choice("reads", "lease")),
             Setting.share(
-                    "clock-drift-bound",
-                    "0%",
-                    "The lease's assumption: no clock runs faster or slower than true time by more than this."),
+                            "clock-drift-bound",
+                            "0%",
+                            "The lease's assumption: no clock runs faster or slower than true time by more than this.")
+                    .needing(Requirement.choice("reads", "lease")),
             Setting.duration(
-                    "read-batch",
-                    "0ms",
-                    "How long a leader collects lease reads before it answers them together."),
+                            "read-batch",
+                            "0ms",
+                            "How long a leader collects lease reads before it answers them together.")
+                    .needing(Requirement.choice("reads", "lease")),
             Setting.choice(
-                    "lease-check",
-                    "on-answer",
-                    List.of("on-answer", "on-arrival"),
-                    "When the lease is checked: right before a batch is answered, or (wrong) once, when the batch"
-                            + " is opened."),
+                            "lease-check",
+                            "on-answer",
+                            List.of("on-answer", "on-arrival"),
+                            "When the lease is checked: right before a batch is answered, or (wrong) once, when the batch"
+                                    + " is opened.")
+                    .needing(Requirement.choice("reads", "lease")),
             Setting.duration(
-                    "max-staleness",
-                    "0ms",
-                    "The greatest age of the answer to a bounded read. Followers learn from the leader how old their"
-                            + " copies are. With 0ms only the leader answers such reads."),
+                            "max-staleness",
+                            "0ms",
+                            "The greatest age of the answer to a bounded read. Followers learn from the leader how old their"
+                                    + " copies are. With 0ms only the leader answers such reads.")
+                    .needing(Requirement.level(ConsistencyLevel.BOUNDED)),
             Setting.duration(
-                    "closed-lag",
-                    "0ms",
-                    "How far in the past a follower answers bounded reads: leaders close timestamps this far"
-                            + " behind their clock (CockroachDB: kv.closed_timestamp.target_duration)."),
+                            "closed-lag",
+                            "0ms",
+                            "How far in the past a follower answers bounded reads: leaders close timestamps this far"
+                                    + " behind their clock (CockroachDB: kv.closed_timestamp.target_duration).")
+                    .needing(Requirement.level(ConsistencyLevel.BOUNDED)),
             Setting.duration(
-                    "session-wait",
-                    "0ms",
-                    "How long a server keeps a read while it catches up, before it refuses."),
+                            "session-wait",
+                            "0ms",
+                            "How long a server keeps a read while it catches up, before it refuses.")
+                    .needing(Requirement.level(ConsistencyLevel.SESSION)
+                            .or(Requirement.level(ConsistencyLevel.BOUNDED))),
             Setting.flag(
                     "commit-wait",
                     "false",
@@ -143,9 +159,36 @@ public final class RaftProtocol implements Protocol {
                             + " command. Then all later writes, on any server, have later timestamps (Corbett"
                             + " and others, Spanner, 2012, section 4.1.2)."),
             Setting.names(
-                    "bugs",
-                    Arrays.stream(Bug.values()).map(Bug::text).toList(),
-                    "Rules of the paper to break, for scenarios that show why they are needed."));
+                            "bugs",
+                            Arrays.stream(Bug.values()).map(Bug::text).toList(),
+                            "Rules of the paper to break, for scenarios that show why they are needed.")
+                    .eachNeeding(Bug.values(), RaftProtocol::requirement));
+
+    /** The part of Raft in which a bug is; null if it is always in use. */
+    private static @Nullable Requirement requirement(Bug bug) {
+        return switch (bug) {
+            case IGNORE_OLD_PRE_VOTES,
+                    KEEP_TERM_ON_PRE_VOTE_REFUSAL,
+                    REFUSE_PRE_VOTE_WHILE_LEADER_IS_KNOWN,
+                    PRE_VOTE_RESTARTS_TIMER -> Requirement.flag("pre-vote").inAnyVersion();
+            case INSTALL_OLD_SNAPSHOT,
+                    KEEP_CONFLICTING_LOG,
+                    DISCARD_NEWER_ENTRIES,
+                    SNAPSHOT_WITHOUT_SESSIONS,
+                    PURGED_IS_CONFLICT,
+                    SNAPSHOT_WITHOUT_MEMBERS ->
+                Requirement.above("snapshot-every", 0).inAnyVersion();
+            case LEASE_FROM_ANSWER, TRANSFER_KEEPS_LEASE -> Requirement.choice("reads", "lease");
+            case CHECK_QUORUM_BY_TICKS -> Requirement.flag("check-quorum");
+            case CHANGE_BEFORE_OWN_COMMIT, ADD_BEFORE_CAUGHT_UP, SKIP_JOINT_CONSENSUS ->
+                Requirement.failure(FailureMode.RECONFIGURATION, "the fault 'membership'");
+            case LAG_ESTIMATE -> Requirement.level(ConsistencyLevel.BOUNDED);
+            case TOKEN_WITHOUT_EPOCH ->
+                Requirement.level(ConsistencyLevel.SESSION)
+                        .or(Requirement.level(ConsistencyLevel.BOUNDED));
+            default -> null;
+        };
+    }
 
     @Override
     public String name() {
@@ -160,6 +203,25 @@ public final class RaftProtocol implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
+    }
+
+    /** Partial links need both pre-vote and check-quorum (Howard and Abraham, "Raft does not guarantee liveness in the
+     * face of network faults", 2020). */
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        RaftSettings settings = RaftSettings.of(deployment.settings());
+        if (settings.members()
+                        + settings.learners()
+                        + settings.witnesses()
+                        + settings.arbiters()
+                        + settings.leaseholder()
+                > 0) {
+            return Liveness.ALL_NODES;
+        }
+        Liveness majority = Liveness.majority(deployment);
+        return settings.preVote() && settings.checkQuorum() && settings.preferred() == 0
+                ? majority.withPartialLinks()
+                : majority;
     }
 
     @Override

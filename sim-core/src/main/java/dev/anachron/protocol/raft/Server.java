@@ -202,6 +202,13 @@ final class Server {
         resetElectionTimer(out);
     }
 
+    /** A removed server hears of no later leader, and would send clients to the last one for ever (dissertation, section 6.2). */
+    void forgetLeaderUnlessMember() {
+        if (!isMemberItself && !learners().contains(self()) && role instanceof Follower) {
+            role = new Follower(null);
+        }
+    }
+
     void resetElectionTimer(Outbox out) {
         long timeoutNanos =
                 context.random().between(settings.minElectionNanos(), settings.maxElectionNanos());

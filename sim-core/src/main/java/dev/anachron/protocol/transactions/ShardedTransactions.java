@@ -46,7 +46,11 @@ record ShardedTransactions(
 
     @Override
     public List<Setting> settings() {
-        return single.settings();
+        return single.settings().stream()
+                .map(setting -> setting.requirements().contains(TransactionsProtocol.SHARDS)
+                        ? setting.needing()
+                        : setting)
+                .toList();
     }
 
     @Override

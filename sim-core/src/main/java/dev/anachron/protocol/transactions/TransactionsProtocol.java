@@ -7,11 +7,13 @@ import dev.anachron.protocol.transactions.Rules.Isolation;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.FinalState;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.ReplicatedLog;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
@@ -27,6 +29,9 @@ public final class TransactionsProtocol implements Protocol {
     static final String REPLICATED = "replicated";
     static final String CLOCKS = "clocks";
 
+    /** Never met here: a cluster with shards runs {@link ShardedTransactions}. */
+    static final Requirement SHARDS = new Requirement("'shards'", situation -> false);
+
     private static final List<Setting> SETTINGS = List.of(
             Setting.choice(
                     "isolation",
@@ -34,18 +39,23 @@ public final class TransactionsProtocol implements Protocol {
                     Arrays.stream(Isolation.values()).map(Spelling::of).toList(),
                     "What transactions may notice of each other."),
             Setting.choice(
-                    "serializable-by",
-                    LOCKS,
-                    List.of(LOCKS, SNAPSHOTS),
-                    "How 'serializable' is reached: by two-phase locking, where transactions wait; or by snapshots"
-                            + " whose conflicts are watched (SSI, as in PostgreSQL), where they are aborted."),
+                            "serializable-by",
+                            LOCKS,
+                            List.of(LOCKS, SNAPSHOTS),
+                            "How 'serializable' is reached: by two-phase locking, where transactions wait; or by snapshots"
+                                    + " whose conflicts are watched (SSI, as in PostgreSQL), where they are aborted.")
+                    .needing(Requirement.choice("isolation", "serializable")),
             Setting.choice(
-                    "timestamps",
-                    "oracle",
-                    List.of("oracle", CLOCKS),
-                    "With several nodes or shards, who gives snapshots and commits their times: one node for all, or"
-                            + " the clock of each coordinator, which then waits until the time is past on all clocks"
-                            + " (commit wait, as in Spanner)."),
+                            "timestamps",
+                            "oracle",
+                            List.of("oracle", CLOCKS),
+                            "With several nodes or shards, who gives snapshots and commits their times: one node for all, or"
+                                    + " the clock of each coordinator, which then waits until the time is past on all clocks"
+                                    + " (commit wait, as in Spanner).")
+                    .needing(
+                            Requirement.SEVERAL_NODES,
+                            Requirement.choice("isolation", "snapshot-isolation")
+                                    .or(Requirement.choice("serializable-by", SNAPSHOTS))),
             Setting.duration(
                     "statement",
                     "1ms",
@@ -55,28 +65,49 @@ public final class TransactionsProtocol implements Protocol {
                     "500ms",
                     "A transaction that waits this long for a lock or for a node is aborted."),
             Setting.choice(
-                    "decisions",
-                    "coordinator",
-                    List.of("coordinator", REPLICATED),
-                    "With several nodes, who keeps the decision on a transaction: its coordinator alone, or a majority"
-                            + " of the nodes."),
+                            "decisions",
+                            "coordinator",
+                            List.of("coordinator", REPLICATED),
+                            "With several nodes, who keeps the decision on a transaction: its coordinator alone, or a majority"
+                                    + " of the nodes.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.range(
-                    "election-timeout",
-                    "150ms..300ms",
-                    "With shards, each of which is a Raft group: a follower that hears no leader for this long stands"
-                            + " for election."),
+                            "election-timeout",
+                            "150ms..300ms",
+                            "With shards, each of which is a Raft group: a follower that hears no leader for this long stands"
+                                    + " for election.")
+                    .needing(SHARDS),
             Setting.duration(
-                    "heartbeat",
-                    "50ms",
-                    "With shards: the time between two heartbeats of a leader."),
+                            "heartbeat",
+                            "50ms",
+                            "With shards: the time between two heartbeats of a leader.")
+                    .needing(SHARDS),
             Setting.number(
                     "initially",
                     "",
                     "The number that each object holds before it is written; without it nothing."),
             Setting.names(
-                    "bugs",
-                    Arrays.stream(Bug.values()).map(Bug::text).toList(),
-                    "Rules to break, for scenarios that show why they are needed."));
+                            "bugs",
+                            Arrays.stream(Bug.values()).map(Bug::text).toList(),
+                            "Rules to break, for scenarios that show why they are needed.")
+                    .eachNeeding(Bug.values(), TransactionsProtocol::requirement));
+
+    /** The part of the database in which a bug is. */
+    private static Requirement requirement(Bug bug) {
+        Requirement serializable = Requirement.choice("isolation", "serializable");
+        Requirement bySnapshots =
+                serializable.and(Requirement.choice("serializable-by", SNAPSHOTS));
+        return switch (bug) {
+            case NO_FIRST_COMMITTER_WINS, OWN_SNAPSHOTS ->
+                Requirement.choice("isolation", "snapshot-isolation").or(bySnapshots);
+            case SHORT_READ_LOCKS ->
+                Requirement.choice("isolation", "repeatable-read")
+                        .or(serializable.and(Requirement.choice("serializable-by", LOCKS)));
+            case FORGET_COMMITTED_READERS -> bySnapshots;
+            case NO_COMMIT_WAIT -> Requirement.choice("timestamps", CLOCKS);
+            case FORGET_DECISION, FORGET_VOTE -> Requirement.SEVERAL_NODES;
+        };
+    }
 
     private final ReplicatedLog.Maker log;
     private final List<Class<? extends Message>> logMessages;
@@ -104,6 +135,12 @@ public final class TransactionsProtocol implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
+    }
+
+    /** A transaction needs each of its participants. */
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        return Liveness.ALL_NODES;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.anachron.protocol.zab;
 
+import dev.anachron.base.ZnodeRequest;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.KeptPromises;
@@ -7,6 +8,7 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.SessionMessage;
 import dev.anachron.spi.Setting;
@@ -37,10 +39,13 @@ public final class ZabProtocol implements Protocol {
                     "The number of transactions in one epoch, after which a new epoch begins; unlimited if it is not"
                             + " given (ZooKeeper: 2^32)."),
             Setting.duration(
-                    SESSION_TIMEOUT,
-                    "",
-                    "With it, the cluster is a coordination service: a client's session ends when the leader has not heard"
-                            + " of the client for this long, and the client's nodes go with it."),
+                            SESSION_TIMEOUT,
+                            "",
+                            "With it, the cluster is a coordination service: a client's session ends when the leader has not heard"
+                                    + " of the client for this long, and the client's nodes go with it.")
+                    .needing(Requirement.command(
+                            ZnodeRequest.class,
+                            "a client with a session, for example workload: election")),
             Setting.names(
                     "bugs",
                     Arrays.stream(Bug.values()).map(Bug::text).toList(),

@@ -3,6 +3,7 @@ package dev.anachron.workload.cart;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Value;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.Values;
@@ -25,15 +26,17 @@ public final class CartWorkload implements Workload {
             List.of(
                     Setting.share("reads", "20%", "The share of looks into the cart."),
                     Setting.share(
-                            "removals",
-                            "20%",
-                            "The share of the other operations that take an item out: the oldest that"
-                                    + " this client has put in and not yet taken out."),
+                                    "removals",
+                                    "20%",
+                                    "The share of the other operations that take an item out: the oldest that"
+                                            + " this client has put in and not yet taken out.")
+                            .needing(Requirement.notAll("reads")),
                     Setting.choice(
-                            "values",
-                            "by-client",
-                            List.of("by-client", "groceries"),
-                            "The items: 102, 202, 302 of client 2, or milk, eggs, bread."),
+                                    "values",
+                                    "by-client",
+                                    List.of("by-client", "groceries"),
+                                    "The items: 102, 202, 302 of client 2, or milk, eggs, bread.")
+                            .needing(Requirement.notAll("reads")),
                     UNTIL),
             false,
             CartWorkload::new);
@@ -82,5 +85,10 @@ public final class CartWorkload implements Workload {
     @Override
     public long untilNanos() {
         return untilNanos;
+    }
+
+    @Override
+    public List<Class<? extends Command>> changes() {
+        return List.of(Command.Insert.class, Command.Remove.class);
     }
 }

@@ -38,7 +38,7 @@ public final class LowestNode implements Recipe {
             "Becomes a candidate and leads when its node is the lowest, until its session ends.",
             List.of(BUGS),
             false,
-            (settings, client) -> new LowestNode("election", settings));
+            (settings, client) -> new LowestNode(Command.Acquire.ELECTION, settings));
 
     public static final WorkloadKind LOCK_QUEUE = new WorkloadKind(
             "lock-queue",

@@ -2,6 +2,7 @@ package dev.anachron.workload.counter;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.Workload;
@@ -16,7 +17,8 @@ public final class CounterWorkload implements Workload {
             "Additions of one to a counter and reads of it.",
             List.of(
                     Setting.share("reads", "50%", "The share of reads; the rest add one."),
-                    Setting.flag("sums", "true", "Whether an addition is answered with the sum."),
+                    Setting.flag("sums", "true", "Whether an addition is answered with the sum.")
+                            .needing(Requirement.notAll("reads")),
                     UNTIL),
             false,
             (settings, client) -> new CounterWorkload(settings));
@@ -42,5 +44,10 @@ public final class CounterWorkload implements Workload {
     @Override
     public long untilNanos() {
         return untilNanos;
+    }
+
+    @Override
+    public List<Class<? extends Command>> changes() {
+        return List.of(Command.Add.class);
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.workload.register;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Zipf;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.Values;
@@ -24,18 +25,21 @@ public final class RegisterWorkload implements Workload {
                     Setting.number(
                             "keys", "1", "How many registers there are: x, y, z, then k4, k5, …"),
                     Setting.share("reads", "50%", "The share of reads; the rest are writes."),
-                    Setting.share("deletes", "0%", "The share of the writes that delete instead."),
+                    Setting.share("deletes", "0%", "The share of the writes that delete instead.")
+                            .needing(Requirement.notAll("reads")),
                     Setting.decimal(
-                            "skew",
-                            "0",
-                            "How unevenly the registers are asked for, the exponent of a Zipf"
-                                    + " distribution: 0 all alike, 0.99 mostly the first."),
+                                    "skew",
+                                    "0",
+                                    "How unevenly the registers are asked for, the exponent of a Zipf"
+                                            + " distribution: 0 all alike, 0.99 mostly the first.")
+                            .needing(Requirement.above("keys", 1)),
                     Setting.choice(
-                            "values",
-                            "by-client",
-                            List.of("by-client", "counted"),
-                            "What is written: 102, 202, 302 by client 2, or 1, 2, 3 by all clients"
-                                    + " together."),
+                                    "values",
+                                    "by-client",
+                                    List.of("by-client", "counted"),
+                                    "What is written: 102, 202, 302 by client 2, or 1, 2, 3 by all clients"
+                                            + " together.")
+                            .needing(Requirement.notAll("reads")),
                     UNTIL),
             false,
             RegisterWorkload::new);
@@ -111,5 +115,12 @@ public final class RegisterWorkload implements Workload {
     /** {@code x}, {@code y}, {@code z}, then {@code k4}, {@code k5}, … */
     public static String keyName(long index) {
         return index < 3 ? String.valueOf((char) ('x' + index)) : "k" + (index + 1);
+    }
+
+    @Override
+    public List<Class<? extends Command>> changes() {
+        return deleteShare > 0
+                ? List.of(Command.Write.class, Command.Delete.class)
+                : List.of(Command.Write.class);
     }
 }

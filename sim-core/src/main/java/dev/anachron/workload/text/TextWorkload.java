@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Value;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Settings;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 
@@ -17,9 +18,11 @@ public final class TextWorkload implements Workload {
     public static final WorkloadKind KIND = new WorkloadKind(
             "text",
             "Appends words to one text and reads it; every word is unique.",
-            List.of(Setting.share("reads", "50%", "The share of reads; the rest append a word.")),
+            List.of(
+                    Setting.share("reads", "50%", "The share of reads; the rest append a word."),
+                    UNTIL),
             false,
-            (settings, client) -> new TextWorkload(settings.share("reads"), client));
+            (settings, client) -> new TextWorkload(settings, client));
 
     /** The name of the text. */
     public static final String KEY = "text";
@@ -28,10 +31,12 @@ public final class TextWorkload implements Workload {
 
     private final double readShare;
     private final String writer;
+    private final long untilNanos;
     private long words;
 
-    private TextWorkload(double readShare, int client) {
-        this.readShare = readShare;
+    private TextWorkload(Settings settings, int client) {
+        this.readShare = settings.share("reads");
+        this.untilNanos = Workload.until(settings);
         this.writer = client <= LETTERS
                 ? Character.toString((char) ('a' + client - 1))
                 : "client" + client + ".";
@@ -44,5 +49,15 @@ public final class TextWorkload implements Workload {
         }
         words++;
         return new Command.Append(KEY, new Value.Text(writer + words + " "));
+    }
+
+    @Override
+    public long untilNanos() {
+        return untilNanos;
+    }
+
+    @Override
+    public List<Class<? extends Command>> changes() {
+        return List.of(Command.Append.class);
     }
 }

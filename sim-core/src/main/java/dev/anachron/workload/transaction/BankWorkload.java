@@ -2,6 +2,7 @@ package dev.anachron.workload.transaction;
 
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Statement;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.WorkloadKind;
@@ -21,17 +22,19 @@ public final class BankWorkload extends TransactionWorkload {
             "Transfers between accounts, in transactions, and reads of all accounts.",
             List.of(
                     Setting.number("accounts", "3", "How many accounts there are: a1, a2, …"),
-                    Setting.number("largest", "9", "The largest amount that is transferred."),
+                    Setting.number("largest", "9", "The largest amount that is transferred.")
+                            .needing(Requirement.notAll("audits")),
                     Setting.share(
                             "audits",
                             "20%",
                             "The share of reads of all accounts; the rest transfer."),
                     Setting.choice(
-                            "computed-by",
-                            CLIENT,
-                            List.of(CLIENT, "store"),
-                            "Whether the client reads a balance and writes the new one, or the store adds to"
-                                    + " what it has.")),
+                                    "computed-by",
+                                    CLIENT,
+                                    List.of(CLIENT, "store"),
+                                    "Whether the client reads a balance and writes the new one, or the store adds to"
+                                            + " what it has.")
+                            .needing(Requirement.notAll("audits"))),
             false,
             (settings, client) -> new BankWorkload(settings));
 

@@ -3,6 +3,7 @@ package dev.anachron.workload.username;
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Value;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.Answer;
@@ -29,7 +30,8 @@ public final class UsernameWorkload implements Workload {
                             List.of("check-then-write", "put-if-absent"),
                             "Whether it reads the name and writes it when there is nothing, or leaves both"
                                     + " to one conditional command."),
-                    Setting.duration("work", "0ms", "How long it works between the two.")),
+                    Setting.duration("work", "0ms", "How long it works between the two.")
+                            .needing(Requirement.choice("by", "check-then-write"))),
             false,
             UsernameWorkload::new);
 
@@ -49,6 +51,13 @@ public final class UsernameWorkload implements Workload {
     @Override
     public boolean conditional() {
         return conditional;
+    }
+
+    @Override
+    public List<Class<? extends Command>> changes() {
+        return conditional
+                ? List.of(Command.Write.class, Command.PutIfAbsent.class)
+                : List.of(Command.Write.class);
     }
 
     @Override

@@ -1,5 +1,0 @@
-/** The cluster at the decisive moments. */
-@NullMarked
-package dev.anachron.picture.chart.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Elections, and the times without a leader. */
-@NullMarked
-package dev.anachron.picture.chart.elections;
-
-import org.jspecify.annotations.NullMarked;

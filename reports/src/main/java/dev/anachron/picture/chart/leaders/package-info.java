@@ -1,5 +1,0 @@
-/** The times in which nodes believed that they led, with their terms. */
-@NullMarked
-package dev.anachron.picture.chart.leaders;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The map of consistency models with the verdicts of a run. */
-@NullMarked
-package dev.anachron.picture.chart.map;
-
-import org.jspecify.annotations.NullMarked;

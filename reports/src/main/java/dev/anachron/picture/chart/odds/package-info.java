@@ -1,5 +1,0 @@
-/** The probability of a violation, moment by moment. */
-@NullMarked
-package dev.anachron.picture.chart.odds;
-
-import org.jspecify.annotations.NullMarked;

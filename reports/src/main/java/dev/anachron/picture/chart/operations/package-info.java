@@ -1,5 +1,0 @@
-/** The operations of clients over time. */
-@NullMarked
-package dev.anachron.picture.chart.operations;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The chart of requests that wait for nodes. */
-@NullMarked
-package dev.anachron.picture.chart.queue;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The states of the nodes at the decisive moments. */
-@NullMarked
-package dev.anachron.picture.chart.state;
-
-import org.jspecify.annotations.NullMarked;

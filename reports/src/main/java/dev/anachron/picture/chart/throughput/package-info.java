@@ -1,5 +1,0 @@
-/** The number of operations over time, by outcome. */
-@NullMarked
-package dev.anachron.picture.chart.throughput;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The time until writes are visible. */
-@NullMarked
-package dev.anachron.picture.chart.visibility;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,97 @@
+package dev.anachron.picture.figure;
+
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.LabelRows;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Style;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The labels of bands and guides above the plot, in as many rows as they need without overlaps.
+ * Each label is to the right of a thin line that rises from the start of its band. Rows are filled
+ * from the right, the lowest first, so no such line crosses a label.
+ */
+final class BandLabels {
+    private static final Lettering LOOK = Lettering.plain(13, false);
+    private static final double ROW = 19;
+    private static final double GAP = 6;
+    private static final int MOST_ROWS = 4;
+
+    /** A label; {@code row} 0 is the lowest. */
+    private record Label(String words, double lineX, double x, int row) {}
+
+    private final List<Label> labels = new ArrayList<>();
+    private final List<Double> ends = new ArrayList<>();
+    private final LabelRows rows = new LabelRows(MOST_ROWS);
+    private int hidden;
+
+    private BandLabels() {}
+
+    static BandLabels of(Figure figure, double left, double width) {
+        BandLabels labels = new BandLabels();
+        record Wanted(double x, String words) {}
+        double right = FigureLayout.WIDTH - FigureLayout.MARGIN;
+        List<Wanted> wanted = new ArrayList<>();
+        for (Figure.Band band : figure.bands()) {
+            wanted.add(new Wanted(left + figure.x().fraction(band.from()) * width, band.label()));
+            labels.ends.add(left + figure.x().fraction(band.to()) * width);
+        }
+        for (Figure.Guide guide : figure.guides()) {
+            wanted.add(new Wanted(left + figure.x().fraction(guide.at()) * width, guide.label()));
+        }
+        wanted.sort(Comparator.comparingDouble(Wanted::x).reversed());
+        for (Wanted one : wanted) {
+            labels.add(one.x, TextWidth.cut(one.words, LOOK, right - left), right);
+        }
+        return labels;
+    }
+
+    private void add(double lineX, String words, double right) {
+        double width = LOOK.width(words);
+        double x = Math.min(lineX + 5, right - width);
+        int row = words.isEmpty() ? 0 : rows.take(x, x + width + GAP);
+        hidden += row < 0 ? 1 : 0;
+        labels.add(new Label(row < 0 ? "" : words, lineX, x, Math.max(0, row)));
+    }
+
+    /** The height of all rows. */
+    double height() {
+        if (labels.isEmpty()) {
+            return 4;
+        }
+        int used = 1 + labels.stream().mapToInt(Label::row).max().orElse(0);
+        return used * ROW + (hidden == 0 ? 0 : ROW) + 4;
+    }
+
+    /** Adds the words above the plot, and the lines at both ends of bands and at guides. */
+    void draw(Box plot, Canvas canvas) {
+        List<Segment> rules = new ArrayList<>();
+        for (Label label : labels) {
+            canvas.text(LOOK, Anchor.START, label.x, plot.y() - 7 - label.row * ROW, label.words);
+            // A label at the right edge begins before its line, which must not cross it.
+            int above = label.x < label.lineX ? label.row : label.row + 1;
+            double rise = label.words.isEmpty() ? 0 : Math.max(0, above * ROW - 2);
+            rules.add(new Segment(label.lineX, plot.y() - rise, label.lineX, plot.bottom()));
+        }
+        ends.forEach(end -> rules.add(new Segment(end, plot.y(), end, plot.bottom())));
+        canvas.add(new Mark.Lines(new Style.Paint(Role.FAINT, Pen.DOTTED), rules));
+        if (hidden > 0) {
+            canvas.text(
+                    LOOK,
+                    Anchor.END,
+                    FigureLayout.WIDTH - FigureLayout.MARGIN,
+                    plot.y() - 7 - MOST_ROWS * ROW,
+                    "and " + hidden + " more without a label");
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package dev.anachron.picture.figure;
+
+import dev.anachron.picture.model.Drawing;
+
+import java.util.List;
+
+/**
+ * A picture as data, without its size and colours. Figures with equal content are equal.
+ *
+ * @param heading the texts around the picture
+ * @param x from left to right
+ * @param y from bottom to top
+ * @param series the marks, in the order of drawing
+ * @param bands shaded stretches behind them
+ * @param guides reference lines
+ */
+public record Figure(
+        Heading heading,
+        Axis x,
+        Axis y,
+        List<Series> series,
+        List<Band> bands,
+        List<Guide> guides) {
+    public Figure {
+        series = List.copyOf(series);
+        bands = List.copyOf(bands);
+        guides = List.copyOf(guides);
+    }
+
+    /**
+     * The texts around a picture.
+     *
+     * @param title its finding, or else its subject
+     * @param subtitle the numbers behind it
+     * @param alt the text for screen readers
+     * @param notice the text in the middle of a picture without marks; otherwise empty
+     */
+    public record Heading(String title, String subtitle, String alt, String notice) {}
+
+    /** A labelled stretch of x, for example while a fault acts. */
+    public record Band(double from, double to, String label) {
+        public Band {
+            FiniteNumbers.require(from, "a band");
+            FiniteNumbers.require(to, "a band");
+        }
+    }
+
+    /** A labelled vertical line at a value of x. */
+    public record Guide(double at, String label) {
+        public Guide {
+            FiniteNumbers.require(at, "a guide");
+        }
+    }
+
+    public String title() {
+        return heading.title();
+    }
+
+    public String subtitle() {
+        return heading.subtitle();
+    }
+
+    public String alt() {
+        return heading.alt();
+    }
+
+    /** The series in the legend. */
+    public List<Series> legend() {
+        return series.stream().filter(one -> !one.name().isEmpty()).toList();
+    }
+
+    /** A text with one line per mark, for readers and tests. */
+    public String text() {
+        return FigureText.of(this);
+    }
+
+    /** The figure in the format of a slide. */
+    public Drawing drawing() {
+        return drawing("");
+    }
+
+    /** The same for a file, with the name of its run in a corner. */
+    public Drawing drawing(String source) {
+        return FigureLayout.of(this, source);
+    }
+}

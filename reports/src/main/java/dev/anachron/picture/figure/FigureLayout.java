@@ -1,0 +1,205 @@
+package dev.anachron.picture.figure;
+
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.Label;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Mark.Plot.Tick;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Style;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Decides the position of every element of a figure. From top to bottom: title, subtitle, the label
+ * of the y axis beside the legend, the labels of the bands, the plot, ticks, the label of the x
+ * axis.
+ */
+final class FigureLayout {
+    static final double WIDTH = 960;
+    private static final double HEIGHT = 540;
+    static final double MARGIN = 24;
+    private static final double LEGEND_ROW = 22;
+    private static final double UNDER_PLOT = 54;
+    private static final double NARROWEST_PLOT = 240;
+    private static final double TICK_ROOM = 60;
+    private static final double LARGEST_TITLE = 23;
+    private static final double SMALLEST_TITLE = 19;
+    private static final int MOST_LINES = 3;
+    private static final Lettering SUBTITLE = Lettering.plain(15, false);
+    private static final Lettering BODY = Lettering.plain(14, false);
+    private static final Lettering AXIS = Lettering.muted(14);
+
+    private final Figure figure;
+    private final Canvas canvas = new Canvas();
+
+    private FigureLayout(Figure figure) {
+        this.figure = figure;
+    }
+
+    static Drawing of(Figure figure, String source) {
+        return new FigureLayout(figure).drawing(source);
+    }
+
+    private Drawing drawing(String source) {
+        double y = legend(heading());
+        double left = left();
+        SideLabels beside = new SideLabels(figure, WIDTH - MARGIN - left - NARROWEST_PLOT);
+        double width = Math.rint(WIDTH - MARGIN - beside.width() - left);
+        BandLabels labels = BandLabels.of(figure, left, width);
+        double top = Math.rint(y + labels.height());
+        Box plot = new Box(left, top, width, Math.rint(HEIGHT - UNDER_PLOT - top));
+        labels.draw(plot, canvas);
+        Place place = new Place(figure, plot);
+        canvas.add(new Mark.Plot(
+                plot,
+                apart(
+                        ticks(
+                                figure.x(),
+                                (int) Math.min(10, width / TICK_ROOM),
+                                f -> plot.x() + f * plot.width()),
+                        tick -> Mark.Plot.TICK.width(tick.label()) + 2),
+                apart(
+                        ticks(figure.y(), 7, f -> plot.bottom() - f * plot.height()),
+                        tick -> Mark.Plot.TICK.size()),
+                bands(place),
+                MarkLayout.of(figure, place, canvas),
+                figure.x() instanceof Axis.Numbers x && x.isTime()
+                        ? new Mark.Plot.Seconds(x.from(), x.to())
+                        : null));
+        beside.draw(place, canvas);
+        xLabel(plot);
+        notice(plot);
+        canvas.label(
+                Lettering.muted(12),
+                Anchor.START,
+                MARGIN,
+                HEIGHT - 14,
+                Label.Reach.NONE,
+                source,
+                "");
+        return canvas.drawing(
+                new Style.Classes("figure"), WIDTH, HEIGHT, figure.title(), figure.alt());
+    }
+
+    /** Title and subtitle; returns where they end. A long title is smaller, and then has more lines. */
+    private double heading() {
+        double room = WIDTH - 2 * MARGIN;
+        double fitting = Math.floor(room / Lettering.plain(1, true).width(figure.title()));
+        double size = Math.max(SMALLEST_TITLE, Math.min(LARGEST_TITLE, fitting));
+        double y = lines(figure.title(), Lettering.plain(size, true), 36);
+        return 10 + (figure.subtitle().isEmpty() ? y : lines(figure.subtitle(), SUBTITLE, y + 26));
+    }
+
+    /** Writes a text from this base line on; returns its last one. */
+    private double lines(String words, Lettering look, double first) {
+        double step = look.size() + 5;
+        double y = first - step;
+        for (String line : TextWidth.lines(words, look, WIDTH - 2 * MARGIN, MOST_LINES)) {
+            y += step;
+            add(line, MARGIN, y, Anchor.START, look);
+        }
+        return Math.max(first, y);
+    }
+
+    /** The label of the y axis, and the legend to the right of it; returns where they end. */
+    private double legend(double y) {
+        String label = label(figure.y());
+        double from = MARGIN + AXIS.width(label) + 30;
+        double base = y + 18;
+        List<Series> row = new ArrayList<>();
+        double used = 0;
+        for (Series series : figure.legend()) {
+            double width = keyWidth(series);
+            if (!row.isEmpty() && from + used + width > WIDTH - MARGIN) {
+                keys(row, base);
+                base += LEGEND_ROW;
+                row.clear();
+                used = 0;
+            }
+            row.add(series);
+            used += width;
+        }
+        keys(row, base);
+        add(label, MARGIN, base, Anchor.START, AXIS);
+        return base + 10;
+    }
+
+    private void keys(List<Series> row, double base) {
+        double x = WIDTH
+                - MARGIN
+                - row.stream().mapToDouble(FigureLayout::keyWidth).sum();
+        for (Series series : row) {
+            canvas.add(MarkLayout.key(series, new Position(x + 30, base - 5)));
+            add(series.name(), x + 44, base, Anchor.START, BODY);
+            x += keyWidth(series);
+        }
+    }
+
+    private static double keyWidth(Series series) {
+        return 44 + BODY.width(series.name());
+    }
+
+    private void xLabel(Box plot) {
+        add(label(figure.x()), plot.right(), HEIGHT - 14, Anchor.END, AXIS);
+    }
+
+    private void notice(Box plot) {
+        Position middle = new Position(plot.x() + plot.width() / 2, plot.y() + plot.height() / 2);
+        Lettering look = Lettering.muted(20);
+        add(figure.heading().notice(), middle.x(), middle.y(), Anchor.MIDDLE, look);
+    }
+
+    /** Where the plot begins: right of the widest label of the y axis. */
+    private double left() {
+        double widest = Ticks.of(figure.y(), 7).stream()
+                .mapToDouble(mark -> Mark.Plot.TICK.width(mark.label()))
+                .max()
+                .orElse(0);
+        return Math.rint(MARGIN + Math.max(24, widest) + 10);
+    }
+
+    private List<Box> bands(Place place) {
+        return figure.bands().stream()
+                .map(band -> place.band(band.from(), band.to()))
+                .toList();
+    }
+
+    private static List<Tick> ticks(Axis axis, int most, DoubleUnaryOperator at) {
+        return Ticks.of(axis, most).stream()
+                .map(mark -> new Tick(at.applyAsDouble(mark.fraction()), mark.label()))
+                .toList();
+    }
+
+    /** Only as many ticks as there is room for, given the extent of each label along the axis. */
+    private static List<Tick> apart(List<Tick> ticks, ToDoubleFunction<Tick> extent) {
+        List<Tick> kept = new ArrayList<>();
+        Tick last = null;
+        for (Tick tick : ticks) {
+            if (last == null
+                    || 2 * Math.abs(tick.at() - last.at())
+                            >= extent.applyAsDouble(tick) + extent.applyAsDouble(last)) {
+                kept.add(tick);
+                last = tick;
+            }
+        }
+        return kept;
+    }
+
+    private static String label(Axis axis) {
+        return axis instanceof Axis.Numbers numbers && !numbers.unit().isEmpty()
+                ? axis.label() + " (" + numbers.unit() + ")"
+                : axis.label();
+    }
+
+    private void add(String words, double x, double y, Anchor anchor, Lettering look) {
+        canvas.text(look, anchor, x, y, words);
+    }
+}

@@ -1,0 +1,322 @@
+package dev.anachron.picture.figure;
+
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.Label;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.model.Style;
+import dev.anachron.picture.model.Text;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Converts the marks of a figure into marks of a drawing, with their labels. */
+final class MarkLayout {
+    /** More marks than this are a cloud, which texts may cover. */
+    private static final int CLOUD = 60;
+
+    /** More dots than this are paler. */
+    private static final int MANY = 100;
+
+    private static final double DOT = 7;
+    private static final double BIG_DOT = 11;
+    private static final double RUG_INSET = 9;
+    private static final Lettering LABEL = Lettering.plain(13, true);
+
+    /** The parts of a lane that a span fills, from the lane's middle downwards. */
+    private static final double FULL_TOP = -0.14;
+
+    private static final double FULL_HEIGHT = 0.40;
+    private static final double THIN_TOP = 0.30;
+    private static final double THIN_HEIGHT = 0.09;
+
+    private static final double CARD_HEIGHT = 32;
+    private static final Lettering CARD = Lettering.plain(14, true);
+
+    private static final double CELL_FRAME = 2.5;
+    private static final double CELL_WORDS_LEAST = 9;
+    private static final double CELL_WORDS_MOST = 16;
+
+    private final Place place;
+    private final Canvas canvas;
+    private final List<Mark.Simple> marks = new ArrayList<>();
+
+    private MarkLayout(Place place, Canvas canvas) {
+        this.place = place;
+        this.canvas = canvas;
+    }
+
+    /** The marks of the plot. Their labels go to the canvas. */
+    static List<Mark.Simple> of(Figure figure, Place place, Canvas canvas) {
+        MarkLayout layout = new MarkLayout(place, canvas);
+        figure.series().forEach(layout::add);
+        layout.marks.forEach(layout::keepClear);
+        return layout.marks;
+    }
+
+    /** Labels avoid single marks, short lines, and boxes with texts. */
+    private void keepClear(Mark.Simple mark) {
+        if (mark instanceof Mark.Dots dots && dots.places().size() <= CLOUD) {
+            dots.places().forEach(at -> keepClear(at, dots.size()));
+        } else if (mark instanceof Mark.Lines lines && lines.lines().size() <= CLOUD) {
+            lines.lines().forEach(line -> canvas.keepClear(line, true));
+        } else if (mark instanceof Mark.Polyline line && line.places().size() == 2) {
+            canvas.keepClear(Segment.between(line.places().get(0), line.places().get(1)), true);
+        } else if (mark instanceof Mark.Boxes boxes
+                && mark.style() instanceof Style.Paint paint
+                && paint.pen() == Pen.PALE) {
+            boxes.boxes().forEach(canvas::keepClear);
+        }
+    }
+
+    private void keepClear(Position dot, double size) {
+        canvas.keepClear(new Box(dot.x(), dot.y(), 0, 0).grown(size / 2 + 2, size / 2 + 2));
+    }
+
+    private static Mark.Dots dots(Role role, Shape shape, double size, List<Position> places) {
+        Pen pen = shape.open() ? Pen.OUTLINE : places.size() > MANY ? Pen.FAINT : Pen.TRANSLUCENT;
+        return new Mark.Dots(new Style.Paint(role, pen), shape, size, places);
+    }
+
+    private static Mark.Boxes boxes(Role role, boolean pale, List<Box> boxes) {
+        return new Mark.Boxes(new Style.Paint(role, pale ? Pen.PALE : Pen.FULL), boxes);
+    }
+
+    private static Style stroke(Role role, boolean dashed) {
+        return new Style.Paint(role, dashed ? Pen.DASHED : Pen.THICK);
+    }
+
+    /** The mark of a series in the legend. */
+    static Mark.Simple key(Series series, Position at) {
+        if (series instanceof Series.Points points) {
+            return key(series.role(), points.shape(), BIG_DOT, at);
+        } else if (series instanceof Series.Cards cards) {
+            return key(series.role(), cards.shape(), BIG_DOT, at);
+        } else if (series instanceof Series.Rug) {
+            return key(series.role(), Shape.CROSS, DOT, at);
+        } else if (series instanceof Series.Line line) {
+            return key(series.role(), line.dashed(), at);
+        } else if (series instanceof Series.Ways ways) {
+            return key(series.role(), ways.pen() == Series.Pen.DASHED, at);
+        }
+        boolean thin = series instanceof Series.Spans spans && spans.height() == Series.Height.THIN;
+        Box box = new Box(at.x() - 10, at.y() - (thin ? 2 : 6), 19, thin ? 5 : 12);
+        return boxes(series.role(), series instanceof Series.Cells, List.of(box));
+    }
+
+    private static Mark.Simple key(Role role, Shape shape, double size, Position at) {
+        return new Mark.Dots(
+                new Style.Paint(role, shape.open() ? Pen.OUTLINE : Pen.FULL),
+                shape,
+                size,
+                List.of(at));
+    }
+
+    private static Mark.Simple key(Role role, boolean dashed, Position at) {
+        return new Mark.Lines(
+                stroke(role, dashed), List.of(Segment.level(at.x() - 10, at.x() + 9, at.y())));
+    }
+
+    private void add(Series series) {
+        if (series instanceof Series.Points points) {
+            points(points);
+        } else if (series instanceof Series.Line line) {
+            marks.add(new Mark.Polyline(stroke(line.role(), line.dashed()), path(line), false));
+        } else if (series instanceof Series.Bars bars) {
+            bars(bars);
+        } else if (series instanceof Series.Spans spans) {
+            spans(spans);
+        } else if (series instanceof Series.Cards cards) {
+            cards(cards);
+        } else if (series instanceof Series.Links links) {
+            marks.add(new Mark.Lines(
+                    new Style.Paint(links.role(), Pen.THIN),
+                    links.links().stream().map(this::link).toList()));
+        } else if (series instanceof Series.Ways ways) {
+            ways(ways);
+        } else if (series instanceof Series.Cells cells) {
+            cells(cells);
+        } else if (series instanceof Series.Rug rug) {
+            rug(rug);
+        }
+    }
+
+    private void ways(Series.Ways ways) {
+        Style style = ways.pen() == Series.Pen.THIN
+                ? new Style.Paint(ways.role(), Pen.THIN)
+                : stroke(ways.role(), ways.pen() == Series.Pen.DASHED);
+        marks.add(new Mark.Lines(
+                style,
+                ways.ways().stream()
+                        .map(way -> Segment.between(place.at(way.from()), place.at(way.to())))
+                        .toList()));
+    }
+
+    private void points(Series.Points points) {
+        List<Position> plain = new ArrayList<>();
+        List<Position> big = new ArrayList<>();
+        for (Series.Point point : points.points()) {
+            Position at = place.at(point.at());
+            (point.emphasised() ? big : plain).add(at);
+            if (!point.note().isEmpty()) {
+                keepClear(at, BIG_DOT);
+                canvas.add(Label.naming(
+                        at,
+                        point.note(),
+                        LABEL,
+                        new Style.Paint(points.role(), Pen.THIN),
+                        place.plot().grown(-2, -1)));
+            }
+        }
+        if (!plain.isEmpty()) {
+            marks.add(dots(points.role(), points.shape(), DOT, plain));
+        }
+        if (!big.isEmpty()) {
+            marks.add(dots(points.role(), points.shape(), BIG_DOT, big));
+        }
+    }
+
+    private void cards(Series.Cards cards) {
+        List<Position> places = new ArrayList<>();
+        for (Series.Card card : cards.cards()) {
+            Box frame = frame(card);
+            marks.add(
+                    new Mark.Polyline(stroke(cards.role(), cards.dashed()), outline(frame), false));
+            Position mark = new Position(frame.x() + CARD_HEIGHT / 2, frame.y() + CARD_HEIGHT / 2);
+            places.add(mark);
+            canvas.text(
+                    CARD, Anchor.START, frame.x() + CARD_HEIGHT - 4, mark.y() + 5, card.words());
+        }
+        marks.add(dots(cards.role(), cards.shape(), BIG_DOT, places));
+    }
+
+    private void cells(Series.Cells cells) {
+        double width = Math.abs(place.x(cells.width()) - place.x(0));
+        double height = Math.abs(place.y(cells.height()) - place.y(0));
+        List<Box> frames = new ArrayList<>();
+        List<Box> boxes = new ArrayList<>();
+        for (Series.Cell cell : cells.cells()) {
+            Position middle = place.at(cell.at());
+            Box box = new Box(middle.x() - width / 2, middle.y() - height / 2, width, height);
+            if (cell.framed()) {
+                frames.add(box);
+            }
+            boxes.add(cell.framed() ? box.grown(-CELL_FRAME, -CELL_FRAME) : box);
+            words(cell, middle, width - 2 * CELL_FRAME - 4, height);
+        }
+        if (!frames.isEmpty()) {
+            marks.add(boxes(cells.role(), false, frames));
+        }
+        marks.add(boxes(cells.role(), true, boxes));
+    }
+
+    /** Writes a text as large as the space permits, but not larger than others. */
+    private void words(Series.Cell cell, Position middle, double width, double height) {
+        double size = Math.max(CELL_WORDS_LEAST, Math.min(CELL_WORDS_MOST, height / 3));
+        boolean two = !cell.words().isEmpty();
+        double base = middle.y() + (two ? -0.22 * size : 0.36 * size);
+        cellText(cell.mark(), new Position(middle.x(), base), Lettering.plain(size, true), width);
+        if (two) {
+            Position below = new Position(middle.x(), base + 1.2 * size);
+            cellText(cell.words(), below, Lettering.plain(size, false), width);
+        }
+    }
+
+    /** Writes a text in a smaller size if it is too wide, as long as it is legible. A part of it would mislead. */
+    private void cellText(String words, Position at, Lettering look, double width) {
+        double size =
+                Math.max(CELL_WORDS_LEAST, look.size() * Math.min(1, width / look.width(words)));
+        Lettering smaller = Lettering.plain(size, look.bold());
+        if (smaller.width(words) <= width + 0.01) {
+            canvas.text(smaller, Anchor.MIDDLE, at.x(), at.y(), words);
+        }
+    }
+
+    /** From the bottom of one card to the top of another. */
+    private Segment link(Series.Link link) {
+        Position from = place.at(link.from());
+        Position to = place.at(link.to());
+        return new Segment(from.x(), from.y() + CARD_HEIGHT / 2, to.x(), to.y() - CARD_HEIGHT / 2);
+    }
+
+    private Box frame(Series.Card card) {
+        Position middle = place.at(card.at());
+        double width = CARD_HEIGHT + 4 + CARD.width(card.words());
+        return new Box(middle.x() - width / 2, middle.y() - CARD_HEIGHT / 2, width, CARD_HEIGHT);
+    }
+
+    private static List<Position> outline(Box box) {
+        Position corner = new Position(box.x(), box.y());
+        return List.of(
+                corner,
+                new Position(box.right(), box.y()),
+                new Position(box.right(), box.bottom()),
+                new Position(box.x(), box.bottom()),
+                corner);
+    }
+
+    private List<Position> path(Series.Line line) {
+        List<Position> path = new ArrayList<>();
+        for (Series.Vertex vertex : line.vertices()) {
+            Position at = place.at(vertex);
+            if (line.stepped() && !path.isEmpty()) {
+                path.add(new Position(at.x(), path.get(path.size() - 1).y()));
+            }
+            path.add(at);
+        }
+        return path;
+    }
+
+    private void bars(Series.Bars bars) {
+        List<Box> boxes = new ArrayList<>();
+        for (Series.Vertex top : bars.tops()) {
+            double left = place.x(top.x() - bars.width() / 2);
+            double y = place.y(top.y());
+            double width = place.x(top.x() + bars.width() / 2) - left;
+            boxes.add(new Box(left, y, width, place.plot().bottom() - y));
+        }
+        marks.add(boxes(bars.role(), false, boxes));
+    }
+
+    private void spans(Series.Spans spans) {
+        boolean thin = spans.height() == Series.Height.THIN;
+        double lane = place.y(1) - place.y(0);
+        List<Box> boxes = new ArrayList<>();
+        for (Series.Span span : spans.spans()) {
+            double top = place.y(span.lane()) + lane * (thin ? THIN_TOP : FULL_TOP);
+            double left = place.x(span.from());
+            // Even the shortest span is visible.
+            double width = Math.max(2, place.x(span.to()) - left);
+            boxes.add(new Box(left, top, width, lane * (thin ? THIN_HEIGHT : FULL_HEIGHT)));
+            label(span.label(), left, top - 5);
+        }
+        marks.add(boxes(spans.role(), false, boxes));
+    }
+
+    /** Writes a label above the beginning of a span, unless another label is there. */
+    private void label(String words, double x, double y) {
+        double start = Math.min(x, place.plot().right() - LABEL.width(words));
+        canvas.add(Label.fixed(new Text(words, new Position(start, y), Anchor.START, LABEL))
+                .optional());
+    }
+
+    private void rug(Series.Rug rug) {
+        double y = rug.edge() == Series.Edge.TOP
+                ? place.plot().y() + RUG_INSET
+                : place.plot().bottom() - RUG_INSET;
+        // A cross at the very edge would be cut in half.
+        double least = place.plot().x() + DOT;
+        double most = place.plot().right() - DOT;
+        List<Position> places = rug.at().stream()
+                .map(x -> new Position(Math.max(least, Math.min(most, place.x(x))), y))
+                .toList();
+        marks.add(dots(rug.role(), Shape.CROSS, DOT, places));
+    }
+}

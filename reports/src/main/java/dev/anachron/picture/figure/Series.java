@@ -1,0 +1,238 @@
+package dev.anachron.picture.figure;
+
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Shape;
+
+import java.util.List;
+
+/** A group of marks. The set is closed, since every renderer draws every kind. */
+public sealed interface Series {
+    /** The name in the legend; empty if it is not there. */
+    String name();
+
+    Role role();
+
+    /**
+     * This series with all heights multiplied, for another unit of y. Lanes and edges have no
+     * heights.
+     */
+    default Series timesY(double factor) {
+        return this;
+    }
+
+    /** A place in a picture. */
+    record Vertex(double x, double y) {
+        public Vertex {
+            FiniteNumbers.require(x, "a place");
+            FiniteNumbers.require(y, "a place");
+        }
+
+        Vertex timesY(double factor) {
+            return new Vertex(x, y * factor);
+        }
+    }
+
+    /**
+     * A mark at a place.
+     *
+     * @param emphasised whether it is drawn larger
+     * @param note a few words beside it; empty for none
+     */
+    record Point(Vertex at, boolean emphasised, String note) {
+        public static Point of(double x, double y) {
+            return new Point(new Vertex(x, y), false, "");
+        }
+
+        public static Point emphasised(double x, double y) {
+            return new Point(new Vertex(x, y), true, "");
+        }
+
+        public Point noted(String words) {
+            return new Point(at, emphasised, words);
+        }
+    }
+
+    /** Single marks. */
+    record Points(String name, Role role, Shape shape, List<Point> points) implements Series {
+        public Points {
+            points = List.copyOf(points);
+        }
+
+        @Override
+        public Series timesY(double factor) {
+            return new Points(
+                    name,
+                    role,
+                    shape,
+                    points.stream()
+                            .map(p -> new Point(p.at.timesY(factor), p.emphasised, p.note))
+                            .toList());
+        }
+    }
+
+    /**
+     * A line from left to right.
+     *
+     * @param stepped whether a height stays until the next point
+     * @param dashed whether it has gaps, for the less important of two lines with one colour
+     */
+    record Line(String name, Role role, boolean stepped, boolean dashed, List<Vertex> vertices)
+            implements Series {
+        public Line {
+            vertices = List.copyOf(vertices);
+        }
+
+        @Override
+        public Series timesY(double factor) {
+            List<Vertex> moved = vertices.stream().map(at -> at.timesY(factor)).toList();
+            return new Line(name, role, stepped, dashed, moved);
+        }
+    }
+
+    /**
+     * Bars from the bottom up.
+     *
+     * @param width of every bar, in units of x, around its place
+     */
+    record Bars(String name, Role role, double width, List<Vertex> tops) implements Series {
+        public Bars {
+            FiniteNumbers.require(width, "a bar's width");
+            tops = List.copyOf(tops);
+        }
+
+        @Override
+        public Series timesY(double factor) {
+            List<Vertex> moved = tops.stream().map(at -> at.timesY(factor)).toList();
+            return new Bars(name, role, width, moved);
+        }
+    }
+
+    /** A framed text; {@code at} is its middle. */
+    record Card(Vertex at, String words) {}
+
+    /**
+     * Framed texts, each behind a mark.
+     *
+     * @param shape the mark's shape
+     * @param dashed whether the frames have gaps, for less certain things
+     */
+    record Cards(String name, Role role, Shape shape, boolean dashed, List<Card> cards)
+            implements Series {
+        public Cards {
+            cards = List.copyOf(cards);
+        }
+    }
+
+    /**
+     * A box with two lines of text; {@code at} is its middle.
+     *
+     * @param mark the upper line, in bold
+     * @param words the lower line; empty for none
+     * @param framed whether it is emphasised
+     */
+    record Cell(Vertex at, String mark, String words, boolean framed) {}
+
+    /**
+     * Boxes of one size.
+     *
+     * @param width in units of x
+     * @param height in units of y
+     */
+    record Cells(String name, Role role, double width, double height, List<Cell> cells)
+            implements Series {
+        public Cells {
+            FiniteNumbers.require(width, "a cell's width");
+            FiniteNumbers.require(height, "a cell's height");
+            cells = List.copyOf(cells);
+        }
+    }
+
+    /** The style of a line. */
+    enum Pen {
+        FULL,
+        DASHED,
+        THIN
+    }
+
+    /** Separate straight lines between positions. Lanes have no height. */
+    record Ways(String name, Role role, Pen pen, List<Link> ways) implements Series {
+        public Ways {
+            ways = List.copyOf(ways);
+        }
+    }
+
+    /** From one place to another; between cards, the ends are the cards' middles. */
+    record Link(Vertex from, Vertex to) {}
+
+    /** Lines between the edges of cards. */
+    record Links(String name, Role role, List<Link> links) implements Series {
+        public Links {
+            links = List.copyOf(links);
+        }
+    }
+
+    /** The part of its lane that a span fills. */
+    enum Height {
+        FULL,
+        /** A narrow strip under the full ones. */
+        THIN
+    }
+
+    /**
+     * A stretch of a lane.
+     *
+     * @param lane its number, from 0 at the top
+     * @param label a few words at its beginning; empty for none
+     */
+    record Span(int lane, double from, double to, String label) {
+        public Span {
+            FiniteNumbers.require(from, "a span");
+            FiniteNumbers.require(to, "a span");
+        }
+    }
+
+    /** Stretches of lanes; the y axis must be {@link Axis.Lanes}. */
+    record Spans(String name, Role role, Height height, List<Span> spans) implements Series {
+        public Spans {
+            spans = List.copyOf(spans);
+        }
+    }
+
+    /** A text to the right of the plot, at this height. */
+    record Label(double y, String words) {
+        public Label {
+            FiniteNumbers.require(y, "a label");
+        }
+    }
+
+    /** Texts to the right of the plot, where they cover no marks. */
+    record Labels(String name, Role role, List<Label> labels) implements Series {
+        public Labels {
+            labels = List.copyOf(labels);
+        }
+
+        @Override
+        public Series timesY(double factor) {
+            return new Labels(
+                    name,
+                    role,
+                    labels.stream()
+                            .map(one -> new Label(one.y * factor, one.words))
+                            .toList());
+        }
+    }
+
+    /** An edge of the picture. */
+    enum Edge {
+        TOP,
+        BOTTOM
+    }
+
+    /** Marks along an edge, for values of x without a y. */
+    record Rug(String name, Role role, Edge edge, List<Double> at) implements Series {
+        public Rug {
+            at.forEach(x -> FiniteNumbers.require(x, "a place"));
+            at = List.copyOf(at);
+        }
+    }
+}

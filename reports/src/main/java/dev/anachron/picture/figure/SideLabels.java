@@ -1,0 +1,86 @@
+package dev.anachron.picture.figure;
+
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Style;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The labels to the right of the plot. Each is as near to its height as the others allow, and a
+ * thin line leads to one that had to move.
+ */
+final class SideLabels {
+    private static final double SIZE = 13;
+    private static final double ROW = 15;
+    private static final double GAP = 14;
+
+    private record Label(Role role, double y, String words) {}
+
+    private final List<Label> labels = new ArrayList<>();
+
+    private final double size;
+
+    /** The labels of a figure, in a smaller size if they would need more than this room. */
+    SideLabels(Figure figure, double room) {
+        for (Series series : figure.series()) {
+            if (series instanceof Series.Labels some) {
+                some.labels()
+                        .forEach(one -> labels.add(new Label(some.role(), one.y(), one.words())));
+            }
+        }
+        size = labels.isEmpty() ? SIZE : Math.min(SIZE, Math.max(1, room - GAP) / widest());
+    }
+
+    /** The room that they take. */
+    double width() {
+        return labels.isEmpty() ? 0 : GAP + size * widest();
+    }
+
+    /** The greatest width of a label of size 1. */
+    private double widest() {
+        return labels.stream()
+                .mapToDouble(label -> Lettering.plain(1, false).width(label.words))
+                .max()
+                .orElse(0);
+    }
+
+    void draw(Place place, Canvas canvas) {
+        List<Label> sorted = labels.stream()
+                .sorted(Comparator.comparingDouble(label -> place.y(label.y)))
+                .toList();
+        Box plot = place.plot();
+        double row = Math.min(ROW, plot.height() / Math.max(1, sorted.size()));
+        double[] heights = new double[sorted.size()];
+        double free = plot.y();
+        for (int i = 0; i < heights.length; i++) {
+            heights[i] = Math.max(free, place.y(sorted.get(i).y));
+            free = heights[i] + row;
+        }
+        free = plot.bottom() - row / 2;
+        for (int i = heights.length - 1; i >= 0; i--) {
+            heights[i] = Math.min(free, heights[i]);
+            free = heights[i] - row;
+        }
+        for (int i = 0; i < heights.length; i++) {
+            Label label = sorted.get(i);
+            Lettering look = Lettering.of(Math.min(size, row - 1), false, label.role);
+            Position at = new Position(plot.right() + GAP, heights[i] + 4.5);
+            canvas.text(look, Anchor.START, at.x(), at.y(), label.words);
+            Position wanted = new Position(plot.right(), place.y(label.y));
+            if (Math.abs(wanted.y() - heights[i]) > 2) {
+                canvas.line(
+                        new Style.Paint(label.role, Pen.THIN),
+                        new Segment(wanted.x(), wanted.y(), at.x() - 3, heights[i]));
+            }
+        }
+    }
+}

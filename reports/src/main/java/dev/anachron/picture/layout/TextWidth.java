@@ -1,0 +1,60 @@
+package dev.anachron.picture.layout;
+
+import dev.anachron.picture.model.Lettering;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Breaks and shortens texts. */
+public final class TextWidth {
+    private TextWidth() {}
+
+    /** The text, shortened with an ellipsis to fit. */
+    public static String cut(String words, Lettering look, double width) {
+        if (look.width(words) <= width) {
+            return words;
+        }
+        int kept = 0;
+        double used = look.width("…");
+        while (true) {
+            int next = words.offsetByCodePoints(kept, 1);
+            used += look.width(words.substring(kept, next));
+            if (used > width) {
+                return atWord(words, kept);
+            }
+            kept = next;
+        }
+    }
+
+    /** The text broken between words. If it needs more lines than allowed, the last one is cut. */
+    public static List<String> lines(String words, Lettering look, double width, int most) {
+        List<String> lines = new ArrayList<>();
+        String rest = words.strip();
+        while (!rest.isEmpty()) {
+            int end = lines.size() + 1 == most ? rest.length() : fitting(rest, look, width);
+            lines.add(cut(rest.substring(0, end), look, width));
+            rest = rest.substring(end).strip();
+        }
+        return lines;
+    }
+
+    /** The length of the longest beginning that fits and ends with a word. */
+    private static int fitting(String words, Lettering look, double width) {
+        int end = words.length();
+        while (end > 0 && look.width(words.substring(0, end)) > width) {
+            end = words.lastIndexOf(' ', end - 1);
+        }
+        return end <= 0 ? words.length() : end;
+    }
+
+    /** The text, shortened with an ellipsis to this number of characters. */
+    public static String brief(String words, int letters) {
+        return words.length() <= letters ? words : atWord(words, letters - 1);
+    }
+
+    /** The beginning of the text, without the part of a word at its end unless nothing else is left. */
+    private static String atWord(String words, int letters) {
+        int end = words.charAt(letters) == ' ' ? letters : words.lastIndexOf(' ', letters);
+        return words.substring(0, end <= 0 ? letters : end).stripTrailing() + "…";
+    }
+}

@@ -1,0 +1,51 @@
+package dev.anachron.picture.layout;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.trace.Span;
+
+/**
+ * A stretch of virtual time.
+ *
+ * @param fromNanos where it begins
+ * @param toNanos where it ends; not before it begins
+ */
+public record TimeSpan(long fromNanos, long toNanos) {
+    public TimeSpan {
+        if (toNanos < fromNanos) {
+            throw new IllegalArgumentException("a span ends before it begins");
+        }
+    }
+
+    /** A span of the timeline, in a run with this end. */
+    public static TimeSpan of(Span<?> span, long endNanos) {
+        return new TimeSpan(
+                span.fromNanos(),
+                span.ended() == null ? Math.max(endNanos, span.fromNanos()) : span.toNanos());
+    }
+
+    public long lengthNanos() {
+        return toNanos - fromNanos;
+    }
+
+    /** Whether a time from one instant to another overlaps with this span. */
+    public boolean meets(long beginNanos, long endNanos) {
+        return beginNanos <= toNanos && endNanos >= fromNanos;
+    }
+
+    /** The same span with a margin on both sides, within the run. */
+    public TimeSpan widened(long marginNanos, long runNanos) {
+        long from = Math.max(0, fromNanos - marginNanos);
+        long to = Math.min(runNanos, toNanos + marginNanos);
+        return new TimeSpan(from, Math.max(from, to));
+    }
+
+    /** {@code 2.1 s to 2.7 s}, with three decimals. */
+    public String text() {
+        return seconds(fromNanos) + " to " + seconds(toNanos);
+    }
+
+    /** An instant for the page: {@code 2.413 s}. */
+    public static String seconds(long atNanos) {
+        return SimTime.moment(atNanos);
+    }
+}

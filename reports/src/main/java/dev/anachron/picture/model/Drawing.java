@@ -1,0 +1,29 @@
+package dev.anachron.picture.model;
+
+import java.util.List;
+
+/**
+ * A still picture with the position of every element. Renderers only scale it.
+ *
+ * @param classes its classes in the page's style sheet
+ * @param title its finding; empty if the page says it
+ * @param description the text for screen readers
+ * @param marks in the order of painting
+ * @param texts above all marks
+ * @param omitted the texts that the picture needs, and that found no place
+ */
+public record Drawing(
+        Style.Classes classes,
+        double width,
+        double height,
+        String title,
+        String description,
+        List<Mark> marks,
+        List<Text> texts,
+        List<String> omitted) {
+    public Drawing {
+        marks = List.copyOf(marks);
+        texts = List.copyOf(texts);
+        omitted = List.copyOf(omitted);
+    }
+}

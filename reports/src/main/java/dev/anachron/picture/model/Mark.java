@@ -1,0 +1,63 @@
+package dev.anachron.picture.model;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** An element of a drawing that is no text. */
+public sealed interface Mark {
+    /** A mark with one style. */
+    sealed interface Simple extends Mark {
+        Style style();
+    }
+
+    /** Rectangles. */
+    record Boxes(Style style, List<Box> boxes) implements Simple {}
+
+    /** Separate straight lines. */
+    record Lines(Style style, List<Segment> lines) implements Simple {}
+
+    /** A line through places, or the area within it if it is closed. */
+    record Polyline(Style style, List<Position> places, boolean closed) implements Simple {}
+
+    /** A cubic Bézier curve. */
+    record Curve(Style style, Position from, Position first, Position second, Position to)
+            implements Simple {}
+
+    /**
+     * The same shape at many places.
+     *
+     * @param size roughly its width
+     */
+    record Dots(Style style, Shape shape, double size, List<Position> places) implements Simple {}
+
+    /**
+     * A mark with a text that appears under the pointer.
+     *
+     * @param operation the operation that it shows, so that a story can point at it; -1 for none
+     */
+    record Titled(Simple mark, String title, int operation) implements Mark {}
+
+    /**
+     * The area of a chart's data, with axes and grid. Its marks end at its edges.
+     *
+     * @param bands shaded stretches behind the marks
+     * @param time the true time at its left and right edge, so that a page can mark a moment; null if x is no time
+     */
+    record Plot(
+            Box area,
+            List<Tick> xTicks,
+            List<Tick> yTicks,
+            List<Box> bands,
+            List<Simple> marks,
+            @Nullable Seconds time)
+            implements Mark {
+        /** The look of the ticks' labels. */
+        public static final Lettering TICK = Lettering.plain(14, false);
+
+        /** A labelled position on an axis. */
+        public record Tick(double at, String label) {}
+
+        /** A stretch of a run. */
+        public record Seconds(double from, double to) {}
+    }
+}

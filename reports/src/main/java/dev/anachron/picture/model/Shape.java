@@ -1,0 +1,27 @@
+package dev.anachron.picture.model;
+
+/** The shape of a mark. Different kinds differ in shape as well as in colour. */
+public enum Shape {
+    CIRCLE,
+    SQUARE,
+    TRIANGLE,
+    DIAMOND,
+    HOLLOW_DIAMOND,
+    CROSS;
+
+    /** Whether it is an outline, not filled. */
+    public boolean open() {
+        return this == CROSS || this == HOLLOW_DIAMOND;
+    }
+
+    public String text() {
+        return switch (this) {
+            case CIRCLE -> "circle";
+            case SQUARE -> "square";
+            case TRIANGLE -> "triangle";
+            case DIAMOND -> "diamond";
+            case HOLLOW_DIAMOND -> "hollow diamond";
+            case CROSS -> "cross";
+        };
+    }
+}

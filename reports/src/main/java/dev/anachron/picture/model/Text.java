@@ -1,0 +1,44 @@
+package dev.anachron.picture.model;
+
+/**
+ * A line of text.
+ *
+ * @param at its anchor on its base line
+ * @param rest follows it in another look, wherever it ends in the reader's font
+ */
+public record Text(String words, Position at, Anchor anchor, Lettering lettering, Rest rest) {
+    /** The part of a text's size above its base line. */
+    private static final double ASCENT = 0.78;
+
+    /** The second part of a text. */
+    public record Rest(String words, Lettering lettering) {
+        /** The space before it. */
+        public static final double GAP = 8;
+
+        public static final Rest NONE = new Rest("", Lettering.muted(1));
+    }
+
+    public Text(String words, Position at, Anchor anchor, Lettering lettering) {
+        this(words, at, anchor, lettering, Rest.NONE);
+    }
+
+    /** The room that it takes. */
+    public Box box() {
+        double width = lettering.width(words)
+                + (rest.words.isEmpty() ? 0 : Rest.GAP + rest.lettering.width(rest.words));
+        return new Box(
+                at.x() - anchor.before(width),
+                at.y() - ASCENT * lettering.size(),
+                width,
+                lettering.size());
+    }
+
+    public Text moved(double right, double down) {
+        return new Text(
+                words, new Position(at.x() + right, at.y() + down), anchor, lettering, rest);
+    }
+
+    public Text saying(String other) {
+        return new Text(other, at, anchor, lettering, rest);
+    }
+}

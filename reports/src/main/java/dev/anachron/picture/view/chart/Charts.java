@@ -1,0 +1,51 @@
+package dev.anachron.picture.view.chart;
+
+import dev.anachron.picture.view.chart.availability.AvailabilityChart;
+import dev.anachron.picture.view.chart.clock.ClockErrorChart;
+import dev.anachron.picture.view.chart.clock.LeasesChart;
+import dev.anachron.picture.view.chart.cluster.ClusterChart;
+import dev.anachron.picture.view.chart.elections.ElectionsChart;
+import dev.anachron.picture.view.chart.latency.LatencyChart;
+import dev.anachron.picture.view.chart.latency.LatencyDistributionChart;
+import dev.anachron.picture.view.chart.leaders.LeadersChart;
+import dev.anachron.picture.view.chart.map.ConsistencyMapChart;
+import dev.anachron.picture.view.chart.messages.MessagesChart;
+import dev.anachron.picture.view.chart.odds.OddsChart;
+import dev.anachron.picture.view.chart.operations.OperationsChart;
+import dev.anachron.picture.view.chart.queue.QueueChart;
+import dev.anachron.picture.view.chart.staleness.StalenessChart;
+import dev.anachron.picture.view.chart.staleness.StalenessDistributionChart;
+import dev.anachron.picture.view.chart.state.StateChart;
+import dev.anachron.picture.view.chart.throughput.ThroughputChart;
+import dev.anachron.report.Judged;
+
+import java.util.List;
+
+/** The catalogue of charts, in the order in which a report shows them. */
+public final class Charts {
+    public static final List<Chart> ALL = List.of(
+            new ConsistencyMapChart(),
+            new OddsChart(),
+            new LeadersChart(),
+            new ElectionsChart(),
+            new StalenessChart(),
+            new StalenessDistributionChart(),
+            new LatencyChart(),
+            new LatencyDistributionChart(),
+            new ThroughputChart(),
+            new AvailabilityChart(),
+            new QueueChart(),
+            new ClockErrorChart(),
+            new LeasesChart(),
+            new OperationsChart(),
+            new MessagesChart(),
+            new ClusterChart(),
+            new StateChart());
+
+    /** The charts with data for this variant. */
+    public static List<Chart> of(Judged judged) {
+        return ALL.stream().filter(chart -> chart.applies(judged)).toList();
+    }
+
+    private Charts() {}
+}

@@ -1,0 +1,157 @@
+package dev.anachron.picture.view.chart;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.history.Operation;
+import dev.anachron.player.StatesAtMoment;
+import dev.anachron.report.DescriptionParts;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A moment for still pictures of the nodes.
+ *
+ * @param atNanos the moment
+ * @param words the decisive event in a few words
+ */
+public record Decisive(long atNanos, String words) {
+    /** A read may return a whole set, for which a heading has no room. */
+    private static final int LONGEST = 100;
+
+    /**
+     * One or two moments in order: the violation of a promise, and the time before it. If all
+     * promises were kept, the end of a fault that had an effect.
+     */
+    public static List<Decisive> of(Judged judged) {
+        return judged.mostTelling()
+                .map(finding -> broken(judged, finding))
+                .orElseGet(() -> kept(judged));
+    }
+
+    private static List<Decisive> broken(Judged judged, Finding finding) {
+        List<Evidence> proof = finding.verdict().evidence();
+        long last = judged.brokenNanos(finding);
+        Evidence end = proof.stream()
+                .filter(one -> one.operation() >= 0 || !one.parties().isEmpty())
+                .reduce(proof.get(0), (before, after) -> after);
+        Decisive broke = new Decisive(last, brief(judged, finding, end));
+        // The states of nodes prove what the nodes did wrong, but not a wrong answer to a client.
+        boolean ofNodes = proof.stream().allMatch(one -> one.operation() < 0);
+        Optional<Decisive> before = ofNodes ? Optional.empty() : before(judged, last);
+        return before.or(() -> proof.stream()
+                        .filter(one -> one.atNanos() < last)
+                        .min(Comparator.comparingLong(Evidence::atNanos))
+                        .map(first -> new Decisive(first.atNanos(), brief(judged, finding, first))))
+                .map(first -> List.of(first, broke))
+                .orElse(List.of(broke));
+    }
+
+    /** The states of the nodes at the moments of {@link #of}, recorded once for all pictures. */
+    public static List<StatesAtMoment> states(Judged judged) {
+        return new SharedData<>(Decisive.class, () -> recorded(judged)).in(judged);
+    }
+
+    /** The end of the run is recorded, too, so that an object that appears later has an empty cell. */
+    private static List<StatesAtMoment> recorded(Judged judged) {
+        List<Long> times = Stream.concat(
+                        of(judged).stream().map(Decisive::atNanos),
+                        Stream.of(judged.run().simulatedNanos()))
+                .toList();
+        return StatesAtMoment.of(judged.run(), times).subList(0, times.size() - 1);
+    }
+
+    /** {@code linearizable is violated}; empty when every promise was kept. */
+    public static String broken(Judged judged) {
+        return judged.mostTelling()
+                .map(finding -> finding.checker() + " is violated")
+                .orElse("");
+    }
+
+    /** The operation or the fact, without the number of its request. */
+    private static String brief(Judged judged, Finding finding, Evidence evidence) {
+        if (evidence.operation() >= 0) {
+            Operation operation = judged.run().history().operation(evidence.operation());
+            boolean lost = finding.checker().equals("durability");
+            if (operation.command() instanceof Command.Transaction) {
+                return operation.client() + "'s transaction" + (lost ? " was acknowledged" : "");
+            }
+            if (lost) {
+                return evidence.text();
+            }
+            return operation.ok() && operation.text().length() <= LONGEST
+                    ? operation.text()
+                    : operation.client() + " " + operation.command().text();
+        }
+        Noted noted = evidence.noted();
+        if (noted == null) {
+            return evidence.text();
+        }
+        return noted.node() + ": "
+                + entry(judged, evidence.entry())
+                        .map(entry -> "committed " + entry.entry() + " " + brief(entry.content()))
+                        .orElseGet(() -> brief(noted.fact()));
+    }
+
+    private static Optional<Fact.Append> entry(Judged judged, Version version) {
+        return version.equals(Version.NONE)
+                ? Optional.empty()
+                : judged.run()
+                        .trace()
+                        .of(Noted.class)
+                        .map(Noted::fact)
+                        .filter(fact -> fact instanceof Fact.Append append
+                                && append.entry().equals(version))
+                        .map(Fact.Append.class::cast)
+                        .findFirst();
+    }
+
+    private static String brief(Described described) {
+        return DescriptionParts.text(DescriptionParts.of(described).stream()
+                .filter(part -> !(part instanceof DescriptionParts.Request))
+                .toList());
+    }
+
+    private static List<Decisive> kept(Judged judged) {
+        long end = judged.run().simulatedNanos();
+        return effective(judged, end)
+                .map(fault -> Stream.concat(
+                                before(judged, end).stream(),
+                                Stream.of(new Decisive(
+                                        Math.min(fault.untilNanos(), end) - 1,
+                                        fault.untilNanos() < end
+                                                ? "the end of " + OverTime.name(fault)
+                                                : "the end of the run")))
+                        .toList())
+                .orElse(List.of(new Decisive(end, "the end of the run")));
+    }
+
+    /** The moment just before the first fault with an effect. */
+    private static Optional<Decisive> before(Judged judged, long untilNanos) {
+        return effective(judged, untilNanos)
+                .filter(fault -> fault.atNanos() > 0)
+                .map(fault -> new Decisive(fault.atNanos() - 1, "before " + OverTime.name(fault)));
+    }
+
+    private static Optional<FaultReport> effective(Judged judged, long untilNanos) {
+        return judged.run().faults().stream()
+                .filter(fault -> fault.hadEffect() && fault.atNanos() < untilNanos)
+                .findFirst();
+    }
+
+    /** {@code 2.211s: c1 read x → 8102} */
+    public String text() {
+        long millis = (atNanos + SimTime.MILLI - 1) / SimTime.MILLI;
+        return SimTime.span(millis * SimTime.MILLI) + ": " + words;
+    }
+}

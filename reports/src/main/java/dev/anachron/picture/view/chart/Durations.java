@@ -1,0 +1,46 @@
+package dev.anachron.picture.view.chart;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Scale;
+
+/** Lengths of time in charts: as words, and as an axis. */
+public final class Durations {
+    private static final int[] ROUND = {1, 2, 5};
+
+    private Durations() {}
+
+    /** {@code 4.25 ms}, {@code 3.8 s}. */
+    public static String text(long nanos) {
+        Unit unit = Unit.suiting(nanos);
+        return Digits.brief(unit.of(nanos)) + " " + unit.text();
+    }
+
+    /**
+     * An axis in milliseconds with room for these durations. It is logarithmic if the longest is
+     * more than ten times the typical one.
+     */
+    public static Axis.Numbers axis(String label, long least, long typical, long most) {
+        double top = SimTime.toMillis(most);
+        if (most <= 10 * typical) {
+            return new Axis.Numbers(label, "ms", Scale.LINEAR, 0, most == 0 ? 10 : 1.2 * top);
+        }
+        return least == 0
+                ? new Axis.Numbers(label, "ms", Scale.SYMLOG, -0.5, tickAbove(Math.max(1, top)))
+                : new Axis.Numbers(
+                        label, "ms", Scale.LOG, SimTime.toMillis(least) / 1.5, tickAbove(top));
+    }
+
+    /** An end for a logarithmic axis, so that a tick lies above the highest mark. */
+    public static double tickAbove(double value) {
+        for (int exponent = (int) Math.floor(StrictMath.log10(value)); ; exponent++) {
+            for (int digit : ROUND) {
+                double tick = digit * StrictMath.pow(10, exponent);
+                if (tick > 1.15 * value) {
+                    return tick;
+                }
+            }
+        }
+    }
+}

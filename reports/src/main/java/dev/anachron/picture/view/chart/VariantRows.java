@@ -1,0 +1,103 @@
+package dev.anachron.picture.view.chart;
+
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.figure.Series.Vertex;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.Quantiles.Sample;
+import dev.anachron.report.Report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A chart with a lane for each variant, in which lines reach from a median to p99. */
+public final class VariantRows {
+    /** More lines of text do not fit beside the plot. */
+    public static final int MOST_ROWS = 24;
+
+    private static final int LONGEST_NAME = 40;
+
+    private final List<Series> series = new ArrayList<>();
+    private final List<Series> keys = new ArrayList<>();
+    private final List<String> keyNames = new ArrayList<>();
+    private long leastNanos = Long.MAX_VALUE;
+    private long mostNanos;
+
+    /** Adds an entry to the legend, unless it is there. */
+    public void key(Series key) {
+        if (!keyNames.contains(key.name())) {
+            keyNames.add(key.name());
+            keys.add(key);
+        }
+    }
+
+    /** Adds a line from the median to p99 at this height of the lanes. */
+    public void range(double y, Role role, Quantiles quantiles) {
+        line(y, role, Series.Pen.FULL, quantiles.median(), quantiles.p99());
+        mark(y, role, quantiles.median(), "median", Shape.CIRCLE);
+        mark(y, role, quantiles.p99(), "p99", Shape.DIAMOND);
+    }
+
+    /** Continues a line with dashes, to another estimate of p99. */
+    public void extension(double y, Role role, Sample from, Sample to, String name) {
+        line(y, role, Series.Pen.DASHED, from, to);
+        key(new Series.Ways(name, Role.MARK, Series.Pen.DASHED, List.of()));
+        mark(y, role, to, "", Shape.HOLLOW_DIAMOND);
+    }
+
+    /** Adds a text beside the plot. */
+    public void label(double y, Role role, String words) {
+        series.add(new Series.Labels("", role, List.of(new Series.Label(y, words))));
+    }
+
+    private void line(double y, Role role, Series.Pen pen, Sample from, Sample to) {
+        Series.Link link =
+                new Series.Link(new Vertex(from.millis(), y), new Vertex(to.millis(), y));
+        series.add(new Series.Ways("", role, pen, List.of(link)));
+    }
+
+    private void mark(double y, Role role, Sample sample, String name, Shape usual) {
+        Shape shape = sample.over() ? Shape.CROSS : usual;
+        key(new Series.Points(sample.over() ? "no answer" : name, Role.MARK, shape, List.of()));
+        series.add(new Series.Points(
+                "", role, shape, List.of(Series.Point.emphasised(sample.millis(), y))));
+        leastNanos = Math.min(leastNanos, sample.nanos());
+        mostNanos = Math.max(mostNanos, sample.nanos());
+    }
+
+    /**
+     * The chart.
+     *
+     * @param shown the variants with a lane, which are the first ones of the report
+     * @param measured the label of the axis
+     */
+    public Figure figure(
+            Comparison comparison,
+            Report report,
+            int shown,
+            String measured,
+            String finding,
+            String details) {
+        List<String> names = report.variants().stream()
+                .limit(shown)
+                .map(judged -> TextWidth.brief(judged.variant().name(), LONGEST_NAME))
+                .toList();
+        String subject = comparison.title()
+                + (shown < report.variants().size()
+                        ? ", for the first " + shown + " of "
+                                + report.variants().size()
+                        : "");
+        long least = Math.min(leastNanos, mostNanos);
+        return new Figure(
+                TitleWords.heading(subject, finding, details, ""),
+                Durations.axis(measured, least, least, mostNanos),
+                new Axis.Lanes("", names),
+                Stream.concat(keys.stream(), series.stream()).toList(),
+                List.of(),
+                List.of());
+    }
+}

@@ -1,0 +1,228 @@
+package dev.anachron.picture.view.chart.cluster;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.engine.Run.Gripped;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.figure.Series.Cell;
+import dev.anachron.picture.figure.Series.Link;
+import dev.anachron.picture.figure.Series.Pen;
+import dev.anachron.picture.figure.Series.Point;
+import dev.anachron.picture.figure.Series.Vertex;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.player.StatesAtMoment;
+import dev.anachron.report.Judged;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The marks of one or several pictures of a cluster. */
+final class Painted {
+    private static final int CLIENTS_AT_MOST = 6;
+    private static final int NOTES_AT_MOST = 6;
+    private static final int WORDS_AT_MOST = 20;
+
+    private final Judged judged;
+    private final List<NodeId> nodes;
+    private final List<NodeId> clients;
+    private final Ring ring;
+    private final List<Link> plain = new ArrayList<>();
+    private final List<Link> cut = new ArrayList<>();
+    private final List<Link> worse = new ArrayList<>();
+    private final List<Point> crosses = new ArrayList<>();
+    private final List<Cell> leaders = new ArrayList<>();
+    private final List<Cell> others = new ArrayList<>();
+    private final List<Cell> down = new ArrayList<>();
+    private final List<Cell> asking = new ArrayList<>();
+    private final List<Point> between = new ArrayList<>();
+    private final List<Point> ofClients = new ArrayList<>();
+
+    Painted(Judged judged, double width, double height) {
+        this.judged = judged;
+        this.nodes = judged.variant().setup().cluster().nodes();
+        this.clients = clients(judged);
+        this.ring = Ring.of(nodes, clients, new Vertex(width, height));
+    }
+
+    /** Whether the parties are too close together for texts. */
+    boolean crowded() {
+        return ring.gap() < Ring.APART;
+    }
+
+    /** All clients; if there are too many, those that the proof is about. */
+    private static List<NodeId> clients(Judged judged) {
+        List<NodeId> all = judged.variant().setup().clients().stream()
+                .map(client -> client.settings().id())
+                .toList();
+        List<Operation> history = judged.run().history().operations();
+        if (all.size() <= CLIENTS_AT_MOST) {
+            return all.stream()
+                    .sorted(Comparator.comparingInt(client -> near(client, judged, history)))
+                    .toList();
+        }
+        return judged.mostTelling().stream()
+                .flatMap(finding -> finding.verdict().evidence().stream())
+                .filter(one -> one.operation() >= 0 && one.operation() < history.size())
+                .map(one -> history.get(one.operation()).client())
+                .distinct()
+                .limit(CLIENTS_AT_MOST)
+                .toList();
+    }
+
+    /** The index, from 1, of the node that answers a client most often. */
+    private static int near(NodeId client, Judged judged, List<Operation> history) {
+        int[] answers = new int[judged.variant().setup().cluster().nodes().size() + 1];
+        for (Operation operation : history) {
+            if (operation.client().equals(client)) {
+                answers[
+                        judged.variant().setup().cluster().nodes().indexOf(operation.servedBy())
+                                + 1]++;
+            }
+        }
+        int most = 0;
+        for (int node = 1; node < answers.length; node++) {
+            most = most == 0 || answers[node] > answers[most] ? node : most;
+        }
+        return most;
+    }
+
+    void add(double middle, StatesAtMoment still, List<UnderWay> messages) {
+        links(middle, still.atNanos());
+        for (NodeId node : nodes) {
+            String words = words(still, node);
+            Cell cell = new Cell(at(middle, node), node.name(), words, still.leads(node));
+            Span<ProcessChanged> stop = judged.dossier().timeline().stop(node, still.atNanos());
+            boolean runs = stop == null || stop.began().change() == ProcessChanged.Change.PAUSED;
+            (still.leads(node) ? leaders : runs ? others : down).add(cell);
+        }
+        clients.forEach(
+                client -> asking.add(new Cell(at(middle, client), client.name(), "", false)));
+        messages(middle, messages);
+    }
+
+    /**
+     * A message is nearer to its receiver. Several on the same way are placed one behind the other.
+     */
+    private void messages(double middle, List<UnderWay> messages) {
+        Map<Link, Integer> before = new LinkedHashMap<>();
+        int notes = 0;
+        for (UnderWay message : messages) {
+            if (ring.has(message.from()) && ring.has(message.to())) {
+                Link way = new Link(at(middle, message.from()), at(middle, message.to()));
+                double share = 0.62 - 0.12 * (before.merge(way, 1, Integer::sum) - 1);
+                String note = notes < NOTES_AT_MOST ? message.text() : "";
+                Point point = new Point(part(way.from(), way.to(), share), true, note);
+                boolean ofClient =
+                        clients.contains(message.from()) || clients.contains(message.to());
+                (ofClient ? ofClients : between).add(point);
+                notes++;
+            }
+        }
+    }
+
+    /**
+     * The condition and term of a node, such as {@code leader, term 3}. If that is too long, the
+     * term alone.
+     */
+    static String words(StatesAtMoment still, NodeId node) {
+        String condition = still.condition(node);
+        String era = still.eras().getOrDefault(node, "");
+        String both =
+                condition.isEmpty() || era.isEmpty() ? condition + era : condition + ", " + era;
+        return both.length() > WORDS_AT_MOST && !still.leads(node) ? era : both;
+    }
+
+    private Vertex at(double middle, NodeId party) {
+        Vertex place = ring.at(party);
+        return new Vertex(middle + place.x(), place.y());
+    }
+
+    private static Vertex part(Vertex from, Vertex to, double share) {
+        return new Vertex(
+                from.x() + share * (to.x() - from.x()), from.y() + share * (to.y() - from.y()));
+    }
+
+    /** The links between nodes, and those of clients that a fault affects. */
+    private void links(double middle, long atNanos) {
+        SortedMap<Gripped, Boolean> grips = new TreeMap<>();
+        judged.run().faults().stream()
+                .filter(fault -> fault.atNanos() <= atNanos && atNanos < fault.untilNanos())
+                .map(FaultReport::links)
+                .flatMap(List::stream)
+                .forEach(link -> grips.merge(
+                        new Gripped(link.from(), link.to(), true), link.cut(), Boolean::logicalOr));
+        List<NodeId> all = Stream.concat(nodes.stream(), clients.stream()).toList();
+        for (int i = 0; i < nodes.size(); i++) {
+            for (int j = i + 1; j < all.size(); j++) {
+                link(middle, nodes.get(i), all.get(j), grips);
+            }
+        }
+    }
+
+    private void link(double middle, NodeId one, NodeId other, SortedMap<Gripped, Boolean> grips) {
+        Boolean there = grips.get(new Gripped(one, other, true));
+        Boolean back = grips.get(new Gripped(other, one, true));
+        Link link = new Link(at(middle, one), at(middle, other));
+        if (there == null && back == null) {
+            plain.add(link);
+        } else if (Boolean.TRUE.equals(there) || Boolean.TRUE.equals(back)) {
+            cut.add(link);
+            boolean both = Boolean.TRUE.equals(there) && Boolean.TRUE.equals(back);
+            // If only one direction is cut, the cross is nearer to the party that receives nothing.
+            double share = both ? 0.5 : Boolean.TRUE.equals(there) ? 0.64 : 0.36;
+            crosses.add(new Point(part(link.from(), link.to(), share), true, ""));
+        } else {
+            worse.add(link);
+        }
+    }
+
+    List<Series> series() {
+        List<Series> series = new ArrayList<>();
+        way(series, "", Role.DOWN, Pen.THIN, plain);
+        way(series, "slow or lossy", Role.INDETERMINATE, Pen.DASHED, worse);
+        // The dashes on the line make the black and yellow tape that the page shows.
+        way(series, "cut", Role.FAULT, Pen.FULL, cut);
+        way(series, "", Role.MARK, Pen.DASHED, cut);
+        marks(series, "", Role.MARK, Shape.CROSS, crosses);
+        cells(series, "believes that it leads", Role.LEADER, leaders);
+        cells(series, "", Role.DOWN, others);
+        cells(series, "does not run", Role.FAULT, down);
+        if (!asking.isEmpty()) {
+            series.add(new Series.Cells(
+                    "client", Role.PLAIN, Ring.CLIENT.x(), Ring.CLIENT.y(), asking));
+        }
+        marks(series, "message between nodes", Role.FAINT, Shape.DIAMOND, between);
+        marks(series, "message with a client", Role.PLAIN, Shape.DIAMOND, ofClients);
+        return series;
+    }
+
+    private static void way(
+            List<Series> series, String name, Role role, Pen pen, List<Link> links) {
+        if (!links.isEmpty()) {
+            series.add(new Series.Ways(name, role, pen, links));
+        }
+    }
+
+    private static void cells(List<Series> series, String name, Role role, List<Cell> cells) {
+        if (!cells.isEmpty()) {
+            series.add(new Series.Cells(name, role, Ring.NODE.x(), Ring.NODE.y(), cells));
+        }
+    }
+
+    private static void marks(
+            List<Series> series, String name, Role role, Shape shape, List<Point> marks) {
+        if (!marks.isEmpty()) {
+            series.add(new Series.Points(name, role, shape, marks));
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.anachron.picture.view.chart.cluster;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.engine.Run;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Messages of one type that were under way between two parties at a moment.
+ *
+ * @param count their number
+ */
+record UnderWay(NodeId from, NodeId to, String type, int count) {
+    private record Way(NodeId from, NodeId to, String type) {}
+
+    /** The messages under way at each moment, which must be in order. */
+    static List<List<UnderWay>> at(List<Long> moments, Run run) {
+        List<List<UnderWay>> found = new ArrayList<>();
+        SortedMap<Long, Sent> open = new TreeMap<>();
+        for (TraceEvent event : run.trace().events()) {
+            while (found.size() < moments.size() && event.atNanos() >= moments.get(found.size())) {
+                found.add(counted(open.values()));
+            }
+            if (found.size() == moments.size()) {
+                return found;
+            }
+            if (event instanceof Sent sent && !sent.from().equals(sent.to())) {
+                open.put(sent.id(), sent);
+            } else if (event instanceof Delivered delivered) {
+                open.remove(delivered.id());
+            } else if (event instanceof Dropped dropped) {
+                open.remove(dropped.id());
+            }
+        }
+        while (found.size() < moments.size()) {
+            found.add(counted(open.values()));
+        }
+        return found;
+    }
+
+    private static List<UnderWay> counted(Collection<Sent> open) {
+        Map<Way, Integer> counts = new LinkedHashMap<>();
+        open.forEach(sent -> counts.merge(
+                new Way(sent.from(), sent.to(), sent.message().type()), 1, Integer::sum));
+        return counts.entrySet().stream()
+                .map(way -> new UnderWay(
+                        way.getKey().from, way.getKey().to, way.getKey().type, way.getValue()))
+                .toList();
+    }
+
+    String text() {
+        return type + (count == 1 ? "" : " × " + count);
+    }
+}

@@ -1,0 +1,114 @@
+package dev.anachron.picture.view.chart.latency;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.Durations;
+import dev.anachron.picture.view.chart.OverTime;
+import dev.anachron.picture.view.chart.PercentileLines;
+import dev.anachron.picture.view.chart.Thinning;
+import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.picture.view.chart.Unit;
+import dev.anachron.report.Judged;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A mark for each operation at its invocation, at the height of its latency. */
+public final class LatencyChart implements Chart {
+    @Override
+    public String name() {
+        return "latency";
+    }
+
+    @Override
+    public String title() {
+        return "Latency over time";
+    }
+
+    @Override
+    public String caption() {
+        return "Each mark is an operation, at the moment its client sent it and as high as the client"
+                + " waited. A cross got no answer. The lines are the median and the 99th percentile"
+                + " (p99), in which operations without an answer count as the slowest.";
+    }
+
+    @Override
+    public Figure draw(Judged judged) {
+        Run run = judged.run();
+        List<Latencies> kinds = Latencies.of(judged);
+        Axis.Numbers x = OverTime.axis(run);
+        Axis y = axis(kinds, run);
+        List<Series> series = new ArrayList<>();
+        List<Series> onTop = new ArrayList<>();
+        for (Latencies one : kinds) {
+            OperationKind kind = one.kind();
+            Marks marks = new Marks(run, x, y, kind.role());
+            marks.add(series, kind.noun(), kind.shape(), one.answered());
+            marks.add(onTop, kind.noun() + " failed", Shape.HOLLOW_DIAMOND, one.failed());
+            marks.add(onTop, kind.noun() + " " + one.fate(), Shape.CROSS, one.unanswered());
+            if (one.measured()) {
+                onTop.addAll(PercentileLines.across(
+                        x, one.sent(), kind.noun(), kind.role(), Unit.MILLIS));
+            }
+        }
+        series.addAll(onTop);
+        LatencyFindings findings = new LatencyFindings(run, kinds);
+        return new Figure(
+                TitleWords.heading(
+                        this,
+                        judged,
+                        findings.overTime(),
+                        findings.details(),
+                        kinds.isEmpty() ? "no operation returned" : ""),
+                x,
+                y,
+                series,
+                OverTime.bands(run),
+                List.of());
+    }
+
+    /** The axis of both charts of a variant. */
+    static Axis axis(List<Latencies> kinds, Run run) {
+        long[] waits = kinds.stream()
+                .flatMap(one -> Stream.of(one.answered(), one.unanswered(), one.failed()))
+                .flatMap(List::stream)
+                .mapToLong(operation -> Latencies.waitNanos(operation, run))
+                .sorted()
+                .toArray();
+        if (waits.length == 0) {
+            return Durations.axis("latency", 0, 0, 0);
+        }
+        return Durations.axis(
+                "latency", waits[0], waits[waits.length / 10], waits[waits.length - 1]);
+    }
+
+    private record Marks(Run run, Axis.Numbers x, Axis y, Role role) {
+        /** A mark that is nearer to an end of the axis than this share would be cut. */
+        private static final double INSET = 0.008;
+
+        void add(List<Series> series, String name, Shape shape, List<Operation> operations) {
+            boolean large = operations.size() <= Thinning.FEW;
+            List<Series.Point> points = operations.stream()
+                    .map(operation -> new Series.Point(place(operation), large, ""))
+                    .toList();
+            if (!points.isEmpty()) {
+                series.add(new Series.Points(name, role, shape, Thinning.visible(points, x, y)));
+            }
+        }
+
+        private Series.Vertex place(Operation operation) {
+            double seconds = OverTime.seconds(operation.invokedNanos());
+            return new Series.Vertex(
+                    Math.max(INSET * x.to(), Math.min((1 - INSET) * x.to(), seconds)),
+                    SimTime.toMillis(Latencies.waitNanos(operation, run)));
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package dev.anachron.picture.view.chart.latency;
+
+import dev.anachron.base.Digits;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.Comparison;
+import dev.anachron.picture.view.chart.Quantiles;
+import dev.anachron.picture.view.chart.Quantiles.Sample;
+import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.picture.view.chart.VariantRows;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The median and p99 of each kind of operation in each variant. */
+public final class LatencyComparison implements Comparison {
+    /** Latencies that differ by a smaller factor are about the same. */
+    private static final double DIFFERENT = 1.25;
+
+    /** A title names at most this many variants in a list. */
+    private static final int NAMED = 3;
+
+    /** The operations of one kind in a variant. */
+    private record Row(int lane, String variant, Latencies latencies) {}
+
+    @Override
+    public String name() {
+        return "latency-by-variant";
+    }
+
+    @Override
+    public String title() {
+        return "Latency by variant";
+    }
+
+    @Override
+    public String caption() {
+        return "Each line reaches from the median to the 99th percentile (p99). Operations without an"
+                + " answer count as the slowest. Dashes lead to the p99 that also counts the requests"
+                + " that waiting clients never sent.";
+    }
+
+    @Override
+    public Optional<Figure> draw(Report report) {
+        List<Row> rows = new ArrayList<>();
+        int lanes = 0;
+        for (Judged judged : report.variants()) {
+            List<Latencies> kinds = Latencies.of(judged);
+            if (Math.max(1, kinds(rows, kinds).size()) * (lanes + 1) > VariantRows.MOST_ROWS) {
+                break;
+            }
+            for (Latencies one : kinds) {
+                rows.add(new Row(lanes, judged.variant().name(), one));
+            }
+            lanes++;
+        }
+        if (lanes < 2 || rows.stream().noneMatch(row -> row.latencies.measured())) {
+            return Optional.empty();
+        }
+        List<OperationKind> kinds = kinds(rows, List.of());
+        VariantRows chart = new VariantRows();
+        kinds.forEach(kind ->
+                chart.key(new Series.Ways(kind.noun(), kind.role(), Series.Pen.FULL, List.of())));
+        double gap = Math.min(lanes / (double) VariantRows.MOST_ROWS * 1.3, 0.85 / kinds.size());
+        for (Row row : rows) {
+            double offset = kinds.indexOf(row.latencies.kind()) - (kinds.size() - 1) / 2.0;
+            add(chart, row.lane + offset * gap, row.latencies);
+        }
+        List<String> findings = findings(rows, kinds);
+        return Optional.of(chart.figure(
+                this,
+                report,
+                lanes,
+                "latency",
+                findings.get(0),
+                findings.size() > 1 ? findings.get(1) + "." : ""));
+    }
+
+    private static List<OperationKind> kinds(List<Row> rows, List<Latencies> more) {
+        return Stream.concat(rows.stream().map(Row::latencies), more.stream())
+                .map(Latencies::kind)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static void add(VariantRows chart, double y, Latencies one) {
+        Role role = one.kind().role();
+        List<String> parts = new ArrayList<>();
+        if (one.measured()) {
+            Quantiles sent = one.sent();
+            if (one.omissionHidesTail()) {
+                chart.extension(y, role, sent.p99(), one.due().p99(), "with requests never sent");
+            }
+            chart.range(y, role, sent);
+            parts.add("median " + sent.median().text() + ", p99 " + sent.p99().text());
+        }
+        if (!one.unanswered().isEmpty()) {
+            parts.add(Digits.grouped(one.unanswered().size()) + " " + one.fate());
+        }
+        if (!one.failed().isEmpty()) {
+            parts.add(Digits.grouped(one.failed().size()) + " failed");
+        }
+        chart.label(y, role, String.join("; ", parts));
+    }
+
+    /** At least one, the gravest first. */
+    private static List<String> findings(List<Row> all, List<OperationKind> kinds) {
+        List<List<Row>> byKind = kinds.stream()
+                .map(kind -> all.stream()
+                        .filter(row -> row.latencies.kind() == kind && row.latencies.measured())
+                        .toList())
+                .filter(rows -> !rows.isEmpty())
+                .toList();
+        List<String> findings = new ArrayList<>();
+        byKind.stream()
+                .filter(rows -> unanswered(rows) > 0)
+                .sorted(Comparator.comparing(rows -> unanswered(rows) == rows.size()))
+                .findFirst()
+                .ifPresent(rows -> findings.add(outages(rows)));
+        difference(byKind, "median", Quantiles::median)
+                .or(() -> difference(byKind, "p99", Quantiles::p99))
+                .ifPresent(findings::add);
+        if (findings.isEmpty()) {
+            findings.add("Median and p99 are about the same in every variant");
+        }
+        return findings;
+    }
+
+    /** The number of variants whose p99 falls among the operations without an answer. */
+    private static long unanswered(List<Row> rows) {
+        return rows.stream().filter(row -> row.latencies.sent().p99().over()).count();
+    }
+
+    private static String outages(List<Row> rows) {
+        List<String> hit = new ArrayList<>();
+        List<String> spared = new ArrayList<>();
+        rows.forEach(row -> (row.latencies.sent().p99().over() ? hit : spared).add(row.variant));
+        Latencies worst = rows.stream()
+                .map(Row::latencies)
+                .max(Comparator.comparingInt(one -> one.abandoned().size()))
+                .orElseThrow();
+        String what = "Over 1% of " + worst.kind().plural() + " " + worst.fate();
+        if (hit.size() <= NAMED && hit.size() <= spared.size()) {
+            return what + " only in " + TitleWords.list(hit);
+        }
+        if (spared.size() <= NAMED) {
+            return what + " in every variant"
+                    + (spared.isEmpty() ? "" : " except " + TitleWords.list(spared));
+        }
+        return what + " in " + hit.size() + " of " + rows.size() + " variants";
+    }
+
+    /** The fastest and the slowest variant, for the kind in which they differ most. */
+    private static Optional<String> difference(
+            List<List<Row>> byKind, String name, Function<Quantiles, Sample> which) {
+        Comparator<Row> bySpeed = Comparator.comparingLong(
+                row -> which.apply(row.latencies.sent()).nanos());
+        String finding = null;
+        double greatest = DIFFERENT;
+        for (List<Row> rows : byKind) {
+            Row fastest = Collections.min(rows, bySpeed);
+            Row slowest = Collections.max(rows, bySpeed);
+            Sample fast = which.apply(fastest.latencies.sent());
+            Sample slow = which.apply(slowest.latencies.sent());
+            double factor = slow.nanos() / (double) Math.max(1, fast.nanos());
+            if (factor > greatest) {
+                greatest = factor;
+                finding = "The " + fastest.latencies.kind().noun() + " " + name + " is "
+                        + fast.text() + " in " + fastest.variant + " and " + slow.text() + " in "
+                        + slowest.variant;
+            }
+        }
+        return Optional.ofNullable(finding);
+    }
+}

@@ -1,0 +1,265 @@
+package dev.anachron.picture.view.chart.latency;
+
+import dev.anachron.base.Digits;
+import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.view.chart.Durations;
+import dev.anachron.picture.view.chart.OverTime;
+import dev.anachron.picture.view.chart.Quantiles;
+import dev.anachron.picture.view.chart.Quantiles.Sample;
+import dev.anachron.picture.view.chart.TitleWords;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The titles and subtitles of the latency charts of one variant. */
+final class LatencyFindings {
+    private static final String NOTHING = "No client asked for anything";
+
+    /** Fewer operations have no typical latency. */
+    private static final int FEWEST = 5;
+
+    /** A title mentions failures from one in this many operations on. */
+    private static final int ONE_FAILURE_IN = 20;
+
+    private final Run run;
+    private final List<Latencies> kinds;
+
+    LatencyFindings(Run run, List<Latencies> kinds) {
+        this.run = run;
+        this.kinds = kinds;
+    }
+
+    /** The gravest thing that the chart over time shows. */
+    String overTime() {
+        if (kinds.isEmpty()) {
+            return NOTHING;
+        }
+        if (kinds.stream().anyMatch(this::lacksAnswers)) {
+            return when(Latencies::unanswered, fate());
+        }
+        if (kinds.stream()
+                .anyMatch(one -> (long) ONE_FAILURE_IN * one.failed().size()
+                                >= one.sent().count()
+                        && !one.failed().isEmpty())) {
+            return when(Latencies::failed, "failed");
+        }
+        if (measured().findAny().isPresent() && measured().allMatch(this::isUnmoved)) {
+            return "Medians hardly changed" + duringFaults() + ": "
+                    + each("", ", ", OperationKind::noun, " ", Quantiles::median);
+        }
+        return Stream.concat(
+                        measured().flatMap(one -> slowdown(one).stream()),
+                        measured().flatMap(one -> spike(one).stream()))
+                .findFirst()
+                .orElseGet(() -> each(
+                        "The median ",
+                        ", the median ",
+                        OperationKind::noun,
+                        " took ",
+                        Quantiles::median));
+    }
+
+    /** A rare time-out that no fault explains is left to the subtitle. */
+    private boolean lacksAnswers(Latencies one) {
+        return one.unanswered().stream().anyMatch(this::disturbed)
+                || 100L * one.unanswered().size() > one.sent().count();
+    }
+
+    /** The tail of the distribution. */
+    String distribution() {
+        Optional<Latencies> worst = measured()
+                .max(Comparator.comparingDouble(one -> one.sent().percentOver()))
+                .filter(one -> one.sent().max().over());
+        if (worst.isPresent()) {
+            Latencies one = worst.get();
+            return TitleWords.percent(one.sent().percentOver()) + " of "
+                    + one.kind().plural() + " "
+                    + one.fate()
+                    + (one.omissionHidesOutage()
+                            ? ", or " + TitleWords.percent(one.due().percentOver())
+                                    + " counting those never sent"
+                            : "");
+        }
+        if (measured().findAny().isEmpty()) {
+            return kinds.isEmpty() ? NOTHING : "Every operation failed";
+        }
+        if (measured().anyMatch(one -> one.sent().count() < 100)) {
+            return each(
+                    "The slowest ",
+                    ", the slowest ",
+                    OperationKind::noun,
+                    " took ",
+                    Quantiles::max);
+        }
+        return each(
+                "99% of ", ", 99% of ", OperationKind::plural, " took at most ", Quantiles::p99);
+    }
+
+    /** The operations that were counted, and what waiting clients left out. */
+    String details() {
+        if (kinds.isEmpty()) {
+            return "";
+        }
+        List<String> troubles = new ArrayList<>();
+        add(troubles, Latencies::timedOut, " timed out");
+        add(troubles, Latencies::abandoned, " got no answer");
+        add(troubles, Latencies::failed, " failed");
+        List<String> counts = kinds.stream()
+                .map(one -> TitleWords.count(
+                        one.sent().count() + one.failed().size(), one.kind().noun()))
+                .toList();
+        return TitleWords.list(counts)
+                + (troubles.isEmpty()
+                        ? ", all answered."
+                        : ", of which " + TitleWords.list(troubles) + ".")
+                + omission();
+    }
+
+    private void add(
+            List<String> troubles, Function<Latencies, List<Operation>> which, String verb) {
+        long count = kinds.stream().mapToLong(one -> which.apply(one).size()).sum();
+        if (count > 0) {
+            troubles.add(Digits.grouped(count) + verb);
+        }
+    }
+
+    private String omission() {
+        List<Latencies> hidden =
+                kinds.stream().filter(Latencies::omissionMatters).toList();
+        if (hidden.isEmpty()) {
+            return "";
+        }
+        List<String> counts = hidden.stream()
+                .map(one -> TitleWords.count(one.neverSent(), one.kind().noun()))
+                .toList();
+        List<String> effects = hidden.stream()
+                .map(one -> one.omissionHidesOutage()
+                        ? TitleWords.percent(one.due().percentOver()) + " of "
+                                + one.kind().plural() + " get no answer"
+                        : "the " + one.kind().noun() + " p99 is "
+                                + one.due().p99().text())
+                .toList();
+        return " Waiting clients never sent about " + TitleWords.list(counts) + "; with those, "
+                + TitleWords.list(effects) + ".";
+    }
+
+    private Stream<Latencies> measured() {
+        return kinds.stream().filter(Latencies::measured);
+    }
+
+    private String fate() {
+        return kinds.stream()
+                .max(Comparator.comparingInt(one -> one.abandoned().size()))
+                .orElseThrow()
+                .fate();
+    }
+
+    /** {@code 13 reads and 1 write timed out during the fault}. */
+    private String when(Function<Latencies, List<Operation>> which, String verb) {
+        List<String> counts = kinds.stream()
+                .filter(one -> !which.apply(one).isEmpty())
+                .map(one -> TitleWords.count(which.apply(one).size(), one.kind().noun()))
+                .toList();
+        List<Operation> all =
+                kinds.stream().flatMap(one -> which.apply(one).stream()).toList();
+        String what = TitleWords.list(counts) + " " + verb;
+        long disturbed = all.stream().filter(this::disturbed).count();
+        if (disturbed > 0) {
+            return what
+                    + (disturbed == all.size() ? "" : ", " + Digits.grouped(disturbed) + " of them")
+                    + duringFaults();
+        }
+        long[] invoked =
+                all.stream().mapToLong(Operation::invokedNanos).sorted().toArray();
+        String first = moment(invoked[0]);
+        String last = moment(invoked[invoked.length - 1]);
+        return what
+                + (first.equals(last)
+                        ? ", sent at " + first
+                        : ", sent from " + first + " to " + last);
+    }
+
+    private boolean disturbed(Operation operation) {
+        return run.faults().stream().anyMatch(fault -> fault.overlaps(operation));
+    }
+
+    private String duringFaults() {
+        return run.faults().size() == 1 ? " during the fault" : " during faults";
+    }
+
+    /** The medians during faults and at other times. */
+    private record Medians(Sample during, Sample otherwise) {
+        double ratio() {
+            return (double) during.nanos() / Math.max(1, otherwise.nanos());
+        }
+    }
+
+    private Optional<Medians> medians(Latencies one) {
+        List<Sample> during = new ArrayList<>();
+        List<Sample> otherwise = new ArrayList<>();
+        for (Operation operation : one.answered()) {
+            (disturbed(operation) ? during : otherwise).add(Sample.of(operation.latencyNanos()));
+        }
+        return during.size() < FEWEST || otherwise.size() < FEWEST
+                ? Optional.empty()
+                : Optional.of(new Medians(
+                        new Quantiles(during).median(), new Quantiles(otherwise).median()));
+    }
+
+    /** Whether faults left the median within a fifth, and did not cause the longest wait. */
+    private boolean isUnmoved(Latencies one) {
+        return medians(one).filter(both -> Math.abs(both.ratio() - 1) <= 0.2).isPresent()
+                && (spike(one).isEmpty()
+                        || one.answered().stream()
+                                .filter(this::disturbed)
+                                .noneMatch(slow ->
+                                        slow.latencyNanos() == one.sent().max().nanos()));
+    }
+
+    private Optional<String> slowdown(Latencies one) {
+        return medians(one)
+                .filter(both -> both.ratio() > 2)
+                .map(both -> "The median " + one.kind().noun() + " took "
+                        + both.during().text() + duringFaults() + ", and "
+                        + both.otherwise().text() + " otherwise");
+    }
+
+    private static Optional<String> spike(Latencies one) {
+        Sample median = one.sent().median();
+        long mostNanos = one.sent().max().nanos();
+        return one.answered().stream()
+                .filter(slowest ->
+                        slowest.latencyNanos() == mostNanos && mostNanos > 10 * median.nanos())
+                .findFirst()
+                .map(slowest -> "The median " + one.kind().noun() + " took " + median.text()
+                        + ", but one sent at " + moment(slowest.invokedNanos()) + " took "
+                        + Durations.text(slowest.latencyNanos()));
+    }
+
+    /** {@code The median read took 4 ms, the median write 9 ms}. */
+    private String each(
+            String opening,
+            String further,
+            Function<OperationKind, String> noun,
+            String verb,
+            Function<Quantiles, Sample> which) {
+        StringBuilder text = new StringBuilder();
+        for (Latencies one : measured().toList()) {
+            boolean first = text.length() == 0;
+            text.append(first ? opening : further)
+                    .append(noun.apply(one.kind()))
+                    .append(first ? verb : " ")
+                    .append(which.apply(one.sent()).text());
+        }
+        return text.toString();
+    }
+
+    private static String moment(long atNanos) {
+        return Digits.plain(OverTime.seconds(atNanos), 2) + " s";
+    }
+}

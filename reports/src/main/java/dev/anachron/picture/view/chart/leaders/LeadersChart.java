@@ -1,0 +1,213 @@
+package dev.anachron.picture.view.chart.leaders;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
+import dev.anachron.base.Shards.Shard;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.engine.Run;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.OverTime;
+import dev.anachron.picture.view.timeline.LeaderSpan;
+import dev.anachron.report.Judged;
+import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A lane for each node and a bar for each time that it took itself for the leader. */
+public final class LeadersChart implements Chart {
+    /** More shards are only counted in the subtitle. */
+    private static final int SHARDS_AT_MOST = 6;
+
+    @Override
+    public String name() {
+        return "leaders";
+    }
+
+    @Override
+    public String title() {
+        return "Who believed itself leader";
+    }
+
+    @Override
+    public String caption() {
+        return "Each bar is a time during which a node took itself for the leader of a term. Where"
+                + " the bar turns grey, a later term already had a leader: the node was voted out"
+                + " and did not know.";
+    }
+
+    @Override
+    public boolean applies(Judged judged) {
+        return judged.hasRoles();
+    }
+
+    /** What all parts of the picture need. */
+    private record Facts(List<NodeId> nodes, List<LeaderSpan> leaders, Shards shards, String era) {
+        long outvotedNanos(LeaderSpan leader) {
+            return leader.outvotedNanos(leaders, shards);
+        }
+
+        List<String> lanes() {
+            return nodes.stream()
+                    .map(node ->
+                            node + (shards.divided() ? " · " + shards.of(node).name() : ""))
+                    .toList();
+        }
+    }
+
+    @Override
+    public Figure draw(Judged judged) {
+        Run run = judged.run();
+        List<NodeId> nodes = judged.variant().setup().cluster().nodes().stream()
+                .filter(node -> !run.trace().shards().routers().contains(node))
+                .toList();
+        Facts facts = new Facts(
+                nodes,
+                LeaderSpan.of(judged.dossier().timeline(), run.simulatedNanos()).stream()
+                        .sorted(Comparator.comparingLong(
+                                        (LeaderSpan one) -> one.span().toNanos())
+                                .thenComparing(LeaderSpan::node))
+                        .toList(),
+                run.trace().shards(),
+                Roles.era(run.trace()));
+        List<Series> series = new ArrayList<>();
+        add(series, "leader", Role.LEADER, Series.Height.FULL, rightful(facts));
+        add(series, "voted out, unaware", Role.OUTVOTED, Series.Height.FULL, outvoted(facts));
+        add(
+                series,
+                "paused",
+                Role.INDETERMINATE,
+                Series.Height.THIN,
+                stopped(nodes, judged, Change.PAUSED));
+        add(
+                series,
+                "crashed",
+                Role.DOWN,
+                Series.Height.THIN,
+                stopped(nodes, judged, Change.CRASHED));
+        return new Figure(
+                heading(judged, facts),
+                OverTime.axis(run),
+                new Axis.Lanes("", facts.lanes()),
+                series,
+                OverTime.bands(run),
+                List.of());
+    }
+
+    private static void add(
+            List<Series> series,
+            String name,
+            Role role,
+            Series.Height height,
+            List<Series.Span> spans) {
+        if (!spans.isEmpty()) {
+            series.add(new Series.Spans(name, role, height, spans));
+        }
+    }
+
+    private static List<Series.Span> rightful(Facts facts) {
+        List<Series.Span> spans = new ArrayList<>();
+        for (LeaderSpan leader : facts.leaders()) {
+            long until = Math.min(leader.span().toNanos(), facts.outvotedNanos(leader));
+            String label = facts.era() + " " + leader.epoch();
+            spans.add(span(facts.nodes(), leader.node(), leader.span().fromNanos(), until, label));
+        }
+        return spans;
+    }
+
+    private static List<Series.Span> outvoted(Facts facts) {
+        List<Series.Span> spans = new ArrayList<>();
+        for (LeaderSpan leader : facts.leaders()) {
+            long since = facts.outvotedNanos(leader);
+            if (since < leader.span().toNanos()) {
+                spans.add(
+                        span(facts.nodes(), leader.node(), since, leader.span().toNanos(), ""));
+            }
+        }
+        return spans;
+    }
+
+    /** The times in which nodes were paused or down, lane by lane. */
+    private static List<Series.Span> stopped(List<NodeId> nodes, Judged judged, Change how) {
+        return judged.dossier().timeline().stops().stream()
+                .filter(stop -> stop.began().change() == how
+                        && nodes.contains(stop.began().node()))
+                .map(stop -> span(
+                        nodes,
+                        stop.began().node(),
+                        stop.fromNanos(),
+                        Math.min(stop.toNanos(), judged.run().simulatedNanos()),
+                        ""))
+                .sorted(Comparator.comparingInt(Series.Span::lane))
+                .toList();
+    }
+
+    private static Series.Span span(
+            List<NodeId> nodes, NodeId node, long from, long to, String label) {
+        return new Series.Span(
+                nodes.indexOf(node), OverTime.seconds(from), OverTime.seconds(to), label);
+    }
+
+    private Figure.Heading heading(Judged judged, Facts facts) {
+        String summary = summary(facts);
+        return new Figure.Heading(
+                title() + " · " + judged.variant().name(),
+                summary,
+                "A lane for each node with a bar while it believed itself leader: " + summary + ".",
+                facts.leaders().isEmpty() ? summary : "");
+    }
+
+    private static String summary(Facts facts) {
+        if (facts.leaders().isEmpty()) {
+            return "no node became leader";
+        }
+        String led = led(facts);
+        LeaderSpan longest = null;
+        long longestNanos = 0;
+        for (LeaderSpan leader : facts.leaders()) {
+            long overlapNanos = leader.span().toNanos() - facts.outvotedNanos(leader);
+            if (overlapNanos > longestNanos) {
+                longest = leader;
+                longestNanos = overlapNanos;
+            }
+        }
+        return longest == null
+                ? led + ", never two at once" + (facts.shards().divided() ? " in a shard" : "")
+                : led + "; " + longest.node() + " believed itself leader for "
+                        + SimTime.span(longestNanos / SimTime.MILLI * SimTime.MILLI)
+                        + " after it was voted out";
+    }
+
+    /**
+     * The number of terms with a leader, such as {@code 2 terms had a leader} or
+     * {@code leaders in 2 terms of s1, one term of s2}.
+     */
+    private static String led(Facts facts) {
+        Shards shards = facts.shards();
+        if (shards.all().size() > SHARDS_AT_MOST) {
+            return facts.leaders().size() + " leaders in " + shards.all().size() + " shards";
+        }
+        return shards.divided()
+                ? "leaders in "
+                        + shards.all().stream()
+                                .map(shard -> terms(shard, facts) + " of " + shard.name())
+                                .collect(Collectors.joining(", "))
+                : terms(shards.all().get(0), facts) + " had a leader";
+    }
+
+    private static String terms(Shard shard, Facts facts) {
+        long terms = facts.leaders().stream()
+                .filter(leader -> facts.shards().of(leader.node()).equals(shard))
+                .mapToLong(LeaderSpan::epoch)
+                .distinct()
+                .count();
+        return terms == 1 ? "one " + facts.era() : terms + " " + facts.era() + "s";
+    }
+}

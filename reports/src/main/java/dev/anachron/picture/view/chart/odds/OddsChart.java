@@ -1,0 +1,113 @@
+package dev.anachron.picture.view.chart.odds;
+
+import dev.anachron.engine.Run;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Scale;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.figure.Series.Point;
+import dev.anachron.picture.figure.Series.Vertex;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.OverTime;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Odds;
+import dev.anachron.report.Odds.Turn;
+
+import java.util.List;
+
+/**
+ * The probability of a violation after each moment, as a line over true time. Each jump is labelled
+ * with the event that caused it.
+ */
+public final class OddsChart implements Chart {
+    private static final double PERCENT = 100;
+    private static final int LETTERS_AT_MOST = 44;
+
+    @Override
+    public String name() {
+        return "odds";
+    }
+
+    @Override
+    public String title() {
+        return "How likely it was, moment by moment";
+    }
+
+    @Override
+    public String caption() {
+        return "From each moment on, the run was repeated many times with other random numbers. The line"
+                + " is the share of these runs that break the same promise. If it jumps, that moment was"
+                + " decisive: a diamond names what happened.";
+    }
+
+    @Override
+    public boolean applies(Judged judged) {
+        return judged.odds().known();
+    }
+
+    @Override
+    public Section section() {
+        return Section.ODDS;
+    }
+
+    @Override
+    public Figure draw(Judged judged) {
+        Odds odds = judged.odds();
+        Run run = judged.run();
+        List<Vertex> line = odds.points().stream().map(OddsChart::vertex).toList();
+        List<Point> turns = odds.turns().stream()
+                .filter(Turn::exact)
+                .map(turn -> {
+                    Vertex at = vertex(turn.after());
+                    return Point.emphasised(at.x(), at.y()).noted(words(turn));
+                })
+                .toList();
+        Series courses = new Series.Line(
+                "courses of chance that lead to it", Role.FIRST, false, false, line);
+        Series decided = new Series.Points("what decided it", Role.MARK, Shape.DIAMOND, turns);
+        return new Figure(
+                heading(judged, turns.size()),
+                OverTime.axis(run),
+                new Axis.Numbers("chance that it happens", "%", Scale.LINEAR, 0, 1.1 * PERCENT),
+                turns.isEmpty() ? List.of(courses) : List.of(courses, decided),
+                OverTime.bands(run),
+                List.of());
+    }
+
+    private static Vertex vertex(Odds.Point point) {
+        return new Vertex(
+                OverTime.seconds(point.atNanos()), PERCENT * point.violated().value());
+    }
+
+    private static String words(Turn turn) {
+        String event = turn.event();
+        return event.length() <= LETTERS_AT_MOST
+                ? event
+                : event.substring(0, LETTERS_AT_MOST - 1) + "…";
+    }
+
+    private static Figure.Heading heading(Judged judged, int turns) {
+        Odds odds = judged.odds();
+        if (!odds.known()) {
+            return new Figure.Heading(
+                    "When it was lost",
+                    "",
+                    "How likely a violation was: not known.",
+                    "no other futures were tried");
+        }
+        String found = switch (turns) {
+            case 0 -> "no single moment decided it";
+            case 1 -> "one moment decided it";
+            default -> turns + " moments decided it";
+        };
+        return new Figure.Heading(
+                "When " + odds.promise() + " was lost · " + judged.variant().name(),
+                found + "; " + odds.points().get(0).violated().of()
+                        + " futures from each moment on",
+                "How likely the violation of " + odds.promise() + " was at each moment of the run: "
+                        + found + ".",
+                "");
+    }
+}

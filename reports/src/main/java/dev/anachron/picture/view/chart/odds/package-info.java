@@ -1,0 +1,5 @@
+/** The probability of a violation, moment by moment. */
+@NullMarked
+package dev.anachron.picture.view.chart.odds;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,140 @@
+package dev.anachron.picture.view.chart.operations;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.figure.Series.Height;
+import dev.anachron.picture.figure.Series.Span;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.OverTime;
+import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.report.Judged;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** A lane for each client with a bar for each operation, for slides. */
+public final class OperationsChart implements Chart {
+    private static final String STALE = "old value read";
+
+    @Override
+    public String name() {
+        return "operations";
+    }
+
+    @Override
+    public String title() {
+        return "What the clients saw";
+    }
+
+    @Override
+    public String caption() {
+        return "A lane for each client, a bar for each operation from question to answer. Thin bars"
+                + " under them did not succeed: no answer came, as after a time-out, so the"
+                + " outcome is unknown; or the operation failed and certainly had no effect.";
+    }
+
+    /** None, since the page has a more detailed timeline. */
+    @Override
+    public Section section() {
+        return Section.FILE;
+    }
+
+    @Override
+    public Figure draw(Judged judged) {
+        List<Operation> operations = judged.run().history().operations();
+        List<String> lanes = new TreeSet<>(
+                        operations.stream().map(Operation::client).toList())
+                .stream().map(NodeId::name).toList();
+        SortedSet<Integer> stale = Staleness.of(judged.dossier()).stream()
+                .filter(ReadStaleness::stale)
+                .map(read -> read.read().id())
+                .collect(Collectors.toCollection(TreeSet::new));
+        return new Figure(
+                heading(judged, stale.size()),
+                OverTime.axis(judged.run()),
+                new Axis.Lanes("", lanes),
+                series(judged, lanes, stale),
+                OverTime.bands(judged.run()),
+                List.of());
+    }
+
+    private static List<Series> series(
+            Judged judged, List<String> lanes, SortedSet<Integer> stale) {
+        double end = OverTime.seconds(judged.run().simulatedNanos());
+        Map<String, List<Span>> kinds = new LinkedHashMap<>();
+        for (Operation operation : judged.run().history().operations()) {
+            double from = OverTime.seconds(operation.invokedNanos());
+            double to = Math.min(end, OverTime.seconds(operation.returnedNanos()));
+            int lane = lanes.indexOf(operation.client().name());
+            kinds.computeIfAbsent(kind(operation, stale), kind -> new ArrayList<>())
+                    .add(new Span(lane, from, Math.max(from, to), ""));
+        }
+        List<Series> series = new ArrayList<>();
+        // Rare kinds are drawn last, so that they stay visible.
+        kinds.entrySet().stream()
+                .sorted((one, other) -> other.getValue().size() - one.getValue().size())
+                .forEach(kind -> series.add(new Series.Spans(
+                        kind.getKey(),
+                        role(kind.getKey()),
+                        height(kind.getKey()),
+                        kind.getValue())));
+        return series;
+    }
+
+    static String kind(Operation operation, SortedSet<Integer> stale) {
+        if (!operation.ok()) {
+            return TitleWords.outcome(operation.outcome());
+        }
+        return stale.contains(operation.id()) ? STALE : operation.command().function();
+    }
+
+    static boolean isOld(String kind) {
+        return kind.equals(STALE);
+    }
+
+    static Role role(String kind) {
+        if (isOld(kind)) {
+            return Role.VIOLATION;
+        }
+        if (height(kind) == Height.THIN) {
+            return kind.equals(TitleWords.outcome(Outcome.INFO)) ? Role.INDETERMINATE : Role.FAILED;
+        }
+        return switch (kind) {
+            case "read" -> Role.READ;
+            case "write" -> Role.WRITE;
+            default -> Role.UPDATE;
+        };
+    }
+
+    static Height height(String kind) {
+        boolean unanswered = kind.equals(TitleWords.outcome(Outcome.INFO))
+                || kind.equals(TitleWords.outcome(Outcome.FAIL));
+        return unanswered ? Height.THIN : Height.FULL;
+    }
+
+    private Figure.Heading heading(Judged judged, int stale) {
+        int all = judged.run().history().operations().size();
+        String words = all == 0
+                ? "no client asked for anything"
+                : all + (all == 1 ? " operation, " : " operations, ")
+                        + (stale == 0 ? "no" : Integer.toString(stale))
+                        + (stale == 1 ? " stale read" : " stale reads") + " among them";
+        return new Figure.Heading(
+                title() + " · " + judged.variant().name(),
+                words,
+                "A lane for each client with a bar for each operation: " + words + ".",
+                all == 0 ? words : "");
+    }
+}

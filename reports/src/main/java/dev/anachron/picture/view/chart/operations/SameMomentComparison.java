@@ -1,0 +1,214 @@
+package dev.anachron.picture.view.chart.operations;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Scale;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.figure.Series.Span;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.Comparison;
+import dev.anachron.picture.view.chart.Decisive;
+import dev.anachron.picture.view.chart.OverTime;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The operations around a violation, in every variant on a common time axis. */
+public final class SameMomentComparison implements Comparison {
+    private static final int VARIANTS_AT_MOST = 6;
+    private static final int CLIENTS_AT_MOST = 2;
+    private static final int OPERATIONS_AT_MOST = 24;
+
+    /** The text above an operation takes at most this fraction of the picture's width. */
+    private static final int PARTS_FOR_WORDS = 7;
+
+    /**
+     * The possible times before the moment, the longest first. A third of it is shown after the
+     * moment.
+     */
+    private static final List<Long> BEFORE_MILLIS =
+            List.of(600L, 300L, 150L, 60L, 30L, 15L, 6L, 3L);
+
+    @Override
+    public String name() {
+        return "same-moment";
+    }
+
+    @Override
+    public String title() {
+        return "The moment it broke, in every variant";
+    }
+
+    @Override
+    public String caption() {
+        return "The clients that prove the violation, a lane for each in every variant, over the same"
+                + " time. The dashed line is where the promise broke.";
+    }
+
+    /** None, since the page shows the variants at any moment. */
+    @Override
+    public Chart.Section section() {
+        return Chart.Section.FILE;
+    }
+
+    /**
+     * The violation in the first variant that has one.
+     *
+     * @param proof the operations that prove it
+     */
+    private record Breach(Judged judged, List<Operation> proof, long fromNanos, long atNanos) {
+        long toNanos() {
+            long end = judged.run().simulatedNanos();
+            return Math.min(end, atNanos + (atNanos - fromNanos) / 3);
+        }
+
+        boolean sees(Operation operation) {
+            return operation.invokedNanos() < toNanos() && operation.returnedNanos() > fromNanos;
+        }
+
+        /**
+         * Whether the last two operations of the proof are far enough apart for texts above both.
+         */
+        boolean tells() {
+            int last = proof.size() - 1;
+            if (last < 1 || !proof.get(last).client().equals(proof.get(last - 1).client())) {
+                return true;
+            }
+            long between = proof.get(last).invokedNanos() - proof.get(last - 1).invokedNanos();
+            return between * PARTS_FOR_WORDS >= toNanos() - fromNanos();
+        }
+
+        long operations(List<Operation> history) {
+            return history.stream()
+                    .filter(this::sees)
+                    .filter(one -> clients().contains(one.client()))
+                    .count();
+        }
+
+        List<NodeId> clients() {
+            return proof.stream()
+                    .skip(Math.max(0, proof.size() - 2))
+                    .map(Operation::client)
+                    .distinct()
+                    .sorted()
+                    .limit(CLIENTS_AT_MOST)
+                    .toList();
+        }
+    }
+
+    @Override
+    public Optional<Figure> draw(Report report) {
+        return report.variants().stream()
+                .flatMap(judged -> breach(judged).stream())
+                .findFirst()
+                .map(breach -> draw(
+                        breach,
+                        report.variants().stream().limit(VARIANTS_AT_MOST).toList()));
+    }
+
+    private static Optional<Breach> breach(Judged judged) {
+        List<Operation> history = judged.run().history().operations();
+        List<Operation> proof = judged.mostTelling().map(judged::proof).orElse(List.of());
+        if (proof.isEmpty()) {
+            return Optional.empty();
+        }
+        long at = judged.brokenNanos(judged.mostTelling().orElseThrow());
+        List<Breach> fitting = BEFORE_MILLIS.stream()
+                .map(before ->
+                        new Breach(judged, proof, Math.max(0, at - SimTime.millis(before)), at))
+                .filter(breach -> breach.operations(history) <= OPERATIONS_AT_MOST)
+                .toList();
+        return fitting.stream()
+                .filter(Breach::tells)
+                .findFirst()
+                .or(() -> fitting.stream().findFirst());
+    }
+
+    private Figure draw(Breach breach, List<Judged> variants) {
+        List<String> lanes = new ArrayList<>();
+        Map<String, List<Span>> kinds = new LinkedHashMap<>();
+        for (Judged judged : variants) {
+            SortedSet<Integer> old = old(judged);
+            for (NodeId client : breach.clients()) {
+                judged.run().history().operations().stream()
+                        .filter(one -> one.client().equals(client) && breach.sees(one))
+                        .forEach(one -> kinds.computeIfAbsent(
+                                        OperationsChart.kind(one, old), kind -> new ArrayList<>())
+                                .add(span(one, lanes.size(), breach)));
+                lanes.add(judged.variant().name() + " · " + client);
+            }
+        }
+        double from = OverTime.seconds(breach.fromNanos());
+        double to = OverTime.seconds(breach.toNanos());
+        String broken = breach.judged().variant().name() + ": " + Decisive.broken(breach.judged());
+        // Texts without enough space are left out, so the most important ones come first.
+        return new Figure(
+                new Figure.Heading(title(), broken, alt(breach, variants), ""),
+                new Axis.Numbers(Axis.Numbers.TIME, "s", Scale.LINEAR, from, to),
+                new Axis.Lanes("", lanes),
+                kinds.entrySet().stream()
+                        .sorted(Comparator.comparing(kind -> !OperationsChart.isOld(kind.getKey())))
+                        .map(kind -> (Series) new Series.Spans(
+                                kind.getKey(),
+                                OperationsChart.role(kind.getKey()),
+                                OperationsChart.height(kind.getKey()),
+                                kind.getValue()))
+                        .toList(),
+                OverTime.bands(breach.judged().run(), from, to),
+                List.of(new Figure.Guide(OverTime.seconds(breach.atNanos()), "here it broke")));
+    }
+
+    /**
+     * The stale reads, and the read that proves the violation, which may be older only than another
+     * read.
+     */
+    private static SortedSet<Integer> old(Judged judged) {
+        SortedSet<Integer> old = new TreeSet<>();
+        Staleness.of(judged.dossier()).stream()
+                .filter(ReadStaleness::stale)
+                .forEach(read -> old.add(read.read().id()));
+        judged.mostTelling()
+                .flatMap(judged::wrong)
+                .filter(Operation::isRead)
+                .ifPresent(read -> old.add(read.id()));
+        return old;
+    }
+
+    /**
+     * The bar of an operation. It has a text if it belongs to the proof or was under way at the
+     * violation.
+     */
+    private static Span span(Operation operation, int lane, Breach breach) {
+        boolean then = operation.invokedNanos() < breach.atNanos()
+                && operation.returnedNanos() >= breach.atNanos();
+        String words = operation.textWithoutClient();
+        return new Span(
+                lane,
+                OverTime.seconds(Math.max(breach.fromNanos(), operation.invokedNanos())),
+                OverTime.seconds(Math.min(breach.toNanos(), operation.returnedNanos())),
+                then || breach.proof().contains(operation) ? words : "");
+    }
+
+    private static String alt(Breach breach, List<Judged> variants) {
+        String clients =
+                breach.clients().stream().map(NodeId::name).collect(Collectors.joining(" and "));
+        return "Operations of " + clients + " in " + variants.size()
+                + " variants, from " + SimTime.text(breach.fromNanos()) + " to "
+                + SimTime.text(breach.toNanos()) + "; "
+                + breach.proof().get(breach.proof().size() - 1).text() + " broke the promise.";
+    }
+}

@@ -1,0 +1,143 @@
+package dev.anachron.picture.view.chart.queue;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Scale;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.OverTime;
+import dev.anachron.picture.view.chart.Windows;
+import dev.anachron.report.Judged;
+import dev.anachron.trace.WaitingRequests;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A line for each node with a long queue: how many requests it had not taken up. */
+public final class QueueChart implements Chart {
+    /** A queue that is never longer than this is not worth a picture. */
+    private static final int SHORT = 20;
+
+    private static final List<Role> ROLES = List.of(Role.FIRST, Role.SECOND, Role.PLAIN);
+
+    @Override
+    public String name() {
+        return "queue";
+    }
+
+    @Override
+    public String title() {
+        return "Requests that wait";
+    }
+
+    @Override
+    public String caption() {
+        return "Each step is as high as the most requests that a node had not taken up in that window of"
+                + " time. A queue that does not get shorter after the fault is over keeps the service down.";
+    }
+
+    /** The longest queue of one node in each window. */
+    private static final class Queue {
+        final NodeId node;
+        final int[] longest;
+        private int length;
+        private int window;
+
+        Queue(NodeId node, int windows) {
+            this.node = node;
+            this.longest = new int[windows];
+        }
+
+        void advance(int to) {
+            while (window < to) {
+                window++;
+                longest[window] = length;
+            }
+        }
+
+        void change(int at, int now) {
+            advance(at);
+            length = now;
+            longest[window] = Math.max(longest[window], now);
+        }
+
+        int most() {
+            int most = 0;
+            for (int one : longest) {
+                most = Math.max(most, one);
+            }
+            return most;
+        }
+    }
+
+    /** The long ones, the longest first. */
+    private static List<Queue> queues(Judged judged, Windows windows) {
+        Map<NodeId, Queue> queues = new TreeMap<>();
+        WaitingRequests.follow(
+                judged.run().trace().events(),
+                (node, atNanos, length) -> queues.computeIfAbsent(
+                                node, unused -> new Queue(node, windows.count()))
+                        .change(windows.at(atNanos), length));
+        queues.values().forEach(queue -> queue.advance(windows.count() - 1));
+        return queues.values().stream()
+                .filter(queue -> queue.most() > SHORT)
+                .sorted(Comparator.comparingInt(queue -> -queue.most()))
+                .toList();
+    }
+
+    @Override
+    public boolean applies(Judged judged) {
+        return !queues(judged, Windows.of(judged.run())).isEmpty();
+    }
+
+    @Override
+    public Figure draw(Judged judged) {
+        Windows windows = Windows.of(judged.run());
+        List<Queue> queues = queues(judged, windows);
+        List<Series> series = new ArrayList<>();
+        for (Queue queue : queues.subList(0, Math.min(ROLES.size(), queues.size()))) {
+            series.add(new Series.Line(
+                    queue.node.name(),
+                    ROLES.get(series.size()),
+                    true,
+                    false,
+                    windows.steps(window -> queue.longest[window])));
+        }
+        int most = queues.isEmpty() ? 0 : queues.get(0).most();
+        return new Figure(
+                heading(judged, queues),
+                OverTime.axis(judged.run()),
+                new Axis.Numbers("requests", "", Scale.LINEAR, 0, Math.max(1, 1.2 * most)),
+                series,
+                OverTime.bands(judged.run()),
+                List.of());
+    }
+
+    private Figure.Heading heading(Judged judged, List<Queue> queues) {
+        String words = queues.isEmpty()
+                ? "no request had to wait long"
+                : "at most " + queues.get(0).most() + " at " + queues.get(0).node
+                        + ", in windows of "
+                        + SimTime.span(Windows.of(judged.run()).lengthNanos());
+        return new Figure.Heading(
+                title() + " · " + judged.variant().name(),
+                words,
+                "Requests of clients that a node had not taken up, over time: " + words + ".",
+                queues.isEmpty() ? words : "");
+    }
+
+    /** The longest queue of a node in each of the run's {@link Windows}; empty if it is always short. */
+    public static List<Integer> lengths(Judged judged, NodeId node) {
+        return queues(judged, Windows.of(judged.run())).stream()
+                .filter(queue -> queue.node.equals(node))
+                .flatMap(queue -> Arrays.stream(queue.longest).boxed())
+                .toList();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.anachron.picture.view.chart.staleness;
+
+import dev.anachron.base.Digits;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.view.chart.Quantiles;
+import dev.anachron.picture.view.chart.Quantiles.Sample;
+import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.picture.view.chart.latency.Latencies;
+import dev.anachron.report.Judged;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The staleness of the reads of a run, as every chart states it. Percentiles are those of the stale
+ * reads, like the measures {@code staleness.p50} and {@code staleness.p99}.
+ *
+ * @param reads the number of reads whose staleness is known
+ * @param stale the staleness of the stale ones
+ * @param unanswered the reads that returned nothing, which are neither fresh nor stale
+ * @param fate what happened to those
+ */
+record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String fate) {
+    static final String AXIS = "staleness: time since the value was overwritten";
+
+    static StaleShare of(Judged judged, List<ReadStaleness> reads) {
+        Optional<Latencies> latencies = Latencies.ofReads(judged);
+        return new StaleShare(
+                reads.size(),
+                new Quantiles(reads.stream()
+                        .filter(ReadStaleness::stale)
+                        .map(read -> Sample.of(read.staleNanos()))
+                        .toList()),
+                latencies.map(Latencies::unanswered).orElse(List.of()),
+                latencies.map(Latencies::fate).orElse(""));
+    }
+
+    boolean anyStale() {
+        return stale.count() > 0;
+    }
+
+    double percent() {
+        return 100.0 * stale.count() / reads;
+    }
+
+    /** {@code 265 of 705}. */
+    String share() {
+        return Digits.grouped(stale.count()) + " of " + Digits.grouped(reads);
+    }
+
+    /** {@code 13 timed out}. */
+    String missing() {
+        return Digits.grouped(unanswered.size()) + " " + fate;
+    }
+
+    /** The title of a chart. */
+    String finding() {
+        if (reads == 0) {
+            return "There are no reads to measure";
+        }
+        if (!anyStale()) {
+            return "No read was stale" + (unanswered.isEmpty() ? "" : ", but " + missing());
+        }
+        return TitleWords.count(stale.count(), "read")
+                + (stale.count() == 1 ? " was stale, " : " were stale, up to ")
+                + stale.max().text() + " out of date";
+    }
+
+    /** The subtitle of a chart. */
+    String details() {
+        if (reads == 0) {
+            return "";
+        }
+        return share() + " reads returned an overwritten value."
+                + (unanswered.isEmpty()
+                        ? ""
+                        : " " + TitleWords.count(unanswered.size(), "other read") + " " + fate
+                                + ".");
+    }
+
+    /** The text in the middle of a chart without marks. */
+    String notice() {
+        return reads == 0 ? "no reads to measure" : "";
+    }
+}

@@ -1,0 +1,99 @@
+package dev.anachron.picture.view.chart.staleness;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Scale;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.figure.Series.Vertex;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.OverTime;
+import dev.anachron.picture.view.chart.PercentileLines;
+import dev.anachron.picture.view.chart.Thinning;
+import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.picture.view.chart.Unit;
+import dev.anachron.report.Judged;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A mark for each read, at the height of the time since its value had been overwritten. */
+public final class StalenessChart implements Chart {
+    @Override
+    public String name() {
+        return "staleness";
+    }
+
+    @Override
+    public String title() {
+        return "Staleness over time";
+    }
+
+    @Override
+    public String caption() {
+        return "Each mark is a read, at the moment its client sent it. Its staleness is the time since"
+                + " the value that it returned had been overwritten; fresh reads lie at zero. The"
+                + " lines are the median and the 99th percentile (p99) of the stale reads.";
+    }
+
+    @Override
+    public Figure draw(Judged judged) {
+        return draw(judged, Staleness.of(judged.dossier()));
+    }
+
+    /** Draws measured reads. */
+    Figure draw(Judged judged, List<ReadStaleness> reads) {
+        StaleShare share = StaleShare.of(judged, reads);
+        long mostNanos = share.anyStale() ? share.stale().max().nanos() : 0;
+        Unit unit = Unit.suiting(mostNanos);
+        // Without stale reads, the axis still has some height.
+        double top = 1.3 * unit.of(mostNanos == 0 ? SimTime.millis(8) : mostNanos);
+        Axis.Numbers x = OverTime.axis(judged.run());
+        Axis y = new Axis.Numbers(StaleShare.AXIS, unit.text(), Scale.LINEAR, -0.06 * top, top);
+        List<Series> series = marks(reads, share, unit, x, y);
+        if (!share.unanswered().isEmpty()) {
+            List<Double> at = share.unanswered().stream()
+                    .map(read -> OverTime.seconds(read.invokedNanos()))
+                    .toList();
+            series.add(new Series.Rug(share.fate(), Role.READ, Series.Edge.TOP, at));
+        }
+        if (share.stale().count() > 1) {
+            series.addAll(
+                    PercentileLines.across(x, share.stale(), "stale reads:", Role.VIOLATION, unit));
+        }
+        return new Figure(
+                TitleWords.heading(this, judged, share.finding(), share.details(), share.notice()),
+                x,
+                y,
+                series,
+                OverTime.bands(judged.run()),
+                List.of());
+    }
+
+    private static List<Series> marks(
+            List<ReadStaleness> reads, StaleShare share, Unit unit, Axis x, Axis y) {
+        List<Series.Point> fresh = new ArrayList<>();
+        List<Series.Point> stale = new ArrayList<>();
+        for (ReadStaleness read : reads) {
+            Vertex at = new Vertex(
+                    OverTime.seconds(read.read().invokedNanos()), unit.of(read.staleNanos()));
+            (read.stale() ? stale : fresh)
+                    .add(new Series.Point(
+                            at, read.stale() && share.stale().count() <= Thinning.FEW, ""));
+        }
+        List<Series> series = new ArrayList<>();
+        if (!fresh.isEmpty()) {
+            series.add(new Series.Points(
+                    "fresh read", Role.FRESH, Shape.CIRCLE, Thinning.visible(fresh, x, y)));
+        }
+        if (!stale.isEmpty()) {
+            series.add(new Series.Points(
+                    "stale read", Role.VIOLATION, Shape.DIAMOND, Thinning.visible(stale, x, y)));
+        }
+        return series;
+    }
+}

@@ -1,0 +1,99 @@
+package dev.anachron.picture.view.chart.staleness;
+
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Scale;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.figure.Series.Vertex;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.Durations;
+import dev.anachron.picture.view.chart.Quantiles;
+import dev.anachron.picture.view.chart.Quantiles.Sample;
+import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.report.Judged;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A falling line with the share of reads that were staler than each length of time. */
+public final class StalenessDistributionChart implements Chart {
+    /** More steps would make no visible difference. */
+    private static final int MOST_STEPS = 200;
+
+    @Override
+    public String name() {
+        return "staleness-distribution";
+    }
+
+    @Override
+    public String title() {
+        return "Distribution of staleness";
+    }
+
+    @Override
+    public String caption() {
+        return "The line gives the share of reads that were more out of date than the time below it."
+                + " It begins at the share of stale reads. Median and 99th percentile (p99) are"
+                + " those of the stale reads.";
+    }
+
+    @Override
+    public boolean applies(Judged judged) {
+        return judged.measures().stream()
+                .anyMatch(one -> one.measure().equals("stale-reads") && one.value() > 0);
+    }
+
+    @Override
+    public Figure draw(Judged judged) {
+        return draw(judged, Staleness.of(judged.dossier()));
+    }
+
+    /** Draws measured reads. */
+    Figure draw(Judged judged, List<ReadStaleness> reads) {
+        StaleShare share = StaleShare.of(judged, reads);
+        Quantiles stale = share.stale();
+        boolean any = share.anyStale();
+        Axis.Numbers x = any
+                ? Durations.axis(
+                        StaleShare.AXIS,
+                        stale.at(0).nanos(),
+                        stale.median().nanos(),
+                        stale.max().nanos())
+                : Durations.axis(StaleShare.AXIS, 0, 0, 0);
+        double top = any ? Math.min(102, 1.2 * share.percent()) : 100;
+        return new Figure(
+                TitleWords.heading(this, judged, finding(share), share.details(), share.notice()),
+                x,
+                new Axis.Numbers("reads that were staler than this", "%", Scale.LINEAR, 0, top),
+                any ? List.of(line(share, Math.max(0, x.from()))) : List.of(),
+                List.of(),
+                stale.count() > 1
+                        ? List.of(guide("median", stale.median()), guide("p99", stale.p99()))
+                        : List.of());
+    }
+
+    private static String finding(StaleShare share) {
+        return share.stale().count() < 2
+                ? share.finding()
+                : TitleWords.percent(share.percent()) + " of reads were stale, half of those by "
+                        + share.stale().median().text() + " or more";
+    }
+
+    private static Series line(StaleShare share, double fromMillis) {
+        List<Vertex> steps = new ArrayList<>(List.of(new Vertex(fromMillis, share.percent())));
+        long count = Math.min(share.stale().count(), MOST_STEPS);
+        for (int step = 1; step <= count; step++) {
+            double passed = step / (double) count;
+            steps.add(new Vertex(
+                    share.stale().at(100 * passed).millis(), share.percent() * (1 - passed)));
+        }
+        return new Series.Line("", Role.VIOLATION, true, false, steps);
+    }
+
+    private static Figure.Guide guide(String name, Sample sample) {
+        return new Figure.Guide(sample.millis(), "stale reads: " + name + " " + sample.text());
+    }
+}

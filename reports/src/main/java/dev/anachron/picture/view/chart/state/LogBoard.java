@@ -1,0 +1,99 @@
+package dev.anachron.picture.view.chart.state;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
+import dev.anachron.picture.model.Role;
+import dev.anachron.player.StatesAtMoment;
+import dev.anachron.player.StatesAtMoment.Entry;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The ends of the logs. If logs differ somewhere, the first different entries instead.
+ *
+ * @param parting for each node, the first index at which the logs of its shard differ between nodes
+ *     or moments; 0 if there is none
+ */
+record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
+    /** The colours of terms, as on the page. The colour of violations is not among them. */
+    private static final List<Role> TERMS =
+            List.of(Role.SECOND, Role.THIRD, Role.FOURTH, Role.FIFTH, Role.SIXTH, Role.SEVENTH);
+
+    static LogBoard of(List<StatesAtMoment> stills, Shards shards) {
+        Map<NodeId, Long> parting = new LinkedHashMap<>();
+        stills.stream()
+                .flatMap(still -> still.logs().keySet().stream())
+                .distinct()
+                .forEach(node -> parting.put(node, parting(node, stills, shards)));
+        return new LogBoard(shards, parting);
+    }
+
+    private static long parting(NodeId node, List<StatesAtMoment> stills, Shards shards) {
+        SortedMap<Long, Long> terms = new TreeMap<>();
+        SortedSet<Long> parted = new TreeSet<>();
+        for (StatesAtMoment still : stills) {
+            still.logs().forEach((other, log) -> {
+                if (shards.together(node, other)) {
+                    log.forEach((slot, entry) -> {
+                        Long before = terms.putIfAbsent(slot, entry.term());
+                        if (before != null && before != entry.term()) {
+                            parted.add(slot);
+                        }
+                    });
+                }
+            });
+        }
+        return parted.isEmpty() ? 0 : parted.first();
+    }
+
+    @Override
+    public String legend() {
+        return "framed: the node knows it to be committed";
+    }
+
+    @Override
+    public List<Tile> tiles(StatesAtMoment still, NodeId node, int columns) {
+        SortedMap<Long, Entry> log = still.logs().getOrDefault(node, new TreeMap<>());
+        long parted = parting.getOrDefault(node, 0L);
+        long first = Math.max(1, parted > 0 ? parted - 2 : last(still, node) - columns + 1);
+        List<Tile> tiles = new ArrayList<>();
+        log.subMap(first, first + columns)
+                .forEach((slot, entry) -> tiles.add(
+                        tile((int) (slot - first), slot, entry, slot <= still.committed(node))));
+        if (tiles.isEmpty() && !log.isEmpty()) {
+            log.tailMap(log.lastKey()).forEach((end, entry) -> {
+                String version = end + "@" + entry.term();
+                tiles.add(new Tile(0, Role.DOWN, "", "ends at", version, false));
+            });
+        }
+        return tiles;
+    }
+
+    /** The last index of the longest log in the node's shard. */
+    private long last(StatesAtMoment still, NodeId node) {
+        return still.logs().entrySet().stream()
+                .filter(other -> shards.together(node, other.getKey()))
+                .filter(other -> !other.getValue().isEmpty())
+                .mapToLong(other -> other.getValue().lastKey())
+                .max()
+                .orElse(0);
+    }
+
+    private static Tile tile(int column, long slot, Entry entry, boolean committed) {
+        String id = entry.label().id();
+        return new Tile(
+                column,
+                TERMS.get((int) (entry.term() % TERMS.size())),
+                "",
+                id.isEmpty() ? slot + "@" + entry.term() : id,
+                entry.label().brief(),
+                committed);
+    }
+}

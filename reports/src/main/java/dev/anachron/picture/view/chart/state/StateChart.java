@@ -1,0 +1,138 @@
+package dev.anachron.picture.view.chart.state;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.figure.Series.Cell;
+import dev.anachron.picture.figure.Series.Vertex;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.Decisive;
+import dev.anachron.player.StatesAtMoment;
+import dev.anachron.report.Judged;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The states of the nodes at the decisive moments: the ends of their logs, or their versions of
+ * objects.
+ */
+public final class StateChart implements Chart {
+    /** With more rows, texts would not fit. */
+    private static final int NODES_AT_MOST = 9;
+
+    private static final int COLUMNS = 10;
+    /** Wider cells would look empty. */
+    private static final int COLUMNS_AT_LEAST = 6;
+
+    private static final double GAP = 0.2;
+
+    @Override
+    public String name() {
+        return "state";
+    }
+
+    @Override
+    public String title() {
+        return "What each node had when it mattered";
+    }
+
+    @Override
+    public String caption() {
+        return "A row for each node, before it went wrong and when it had: the ends of the logs,"
+                + " coloured by term, or which version of each object it had.";
+    }
+
+    @Override
+    public boolean applies(Judged judged) {
+        return !judged.run().states().isEmpty();
+    }
+
+    /** None, since the page shows the states at any moment. */
+    @Override
+    public Section section() {
+        return Section.FILE;
+    }
+
+    @Override
+    public Figure draw(Judged judged) {
+        List<Decisive> moments = Decisive.of(judged);
+        List<StatesAtMoment> stills = Decisive.states(judged);
+        StatesAtMoment last = stills.get(stills.size() - 1);
+        Board board = board(judged, stills);
+        List<NodeId> nodes = judged.variant().setup().cluster().nodes().stream()
+                .filter(node -> !board.tiles(last, node, COLUMNS).isEmpty())
+                .limit(NODES_AT_MOST)
+                .toList();
+        int columns = columns(board, stills, nodes);
+        Map<Look, List<Cell>> cells = new LinkedHashMap<>();
+        List<Figure.Band> bands = new ArrayList<>();
+        for (int i = 0; i < moments.size(); i++) {
+            double left = i * (columns + GAP);
+            for (int row = 0; row < nodes.size(); row++) {
+                for (Tile tile : board.tiles(stills.get(i), nodes.get(row), columns)) {
+                    Vertex at = new Vertex(left + tile.column() + 0.5, row);
+                    cells.computeIfAbsent(
+                                    new Look(tile.role(), tile.group()), look -> new ArrayList<>())
+                            .add(new Cell(at, tile.mark(), tile.words(), tile.framed()));
+                }
+            }
+            bands.add(new Figure.Band(left, left + columns, moments.get(i).text()));
+        }
+        return new Figure(
+                heading(judged, board, last, nodes),
+                new Axis.Bare(0, columns * moments.size() + GAP * (moments.size() - 1)),
+                new Axis.Lanes("", nodes.stream().map(NodeId::name).toList()),
+                cells.entrySet().stream()
+                        .map(one -> (Series) new Series.Cells(
+                                one.getKey().group, one.getKey().role, 0.94, 0.7, one.getValue()))
+                        .toList(),
+                bands,
+                List.of());
+    }
+
+    /** The number of columns with content, for each moment. */
+    private static int columns(Board board, List<StatesAtMoment> stills, List<NodeId> nodes) {
+        int most = COLUMNS / stills.size();
+        int used = stills.stream()
+                .flatMap(still ->
+                        nodes.stream().flatMap(node -> board.tiles(still, node, most).stream()))
+                .mapToInt(tile -> tile.column() + 1)
+                .max()
+                .orElse(0);
+        return Math.max(used, COLUMNS_AT_LEAST / stills.size());
+    }
+
+    private record Look(Role role, String group) {}
+
+    private static Board board(Judged judged, List<StatesAtMoment> stills) {
+        StatesAtMoment last = stills.get(stills.size() - 1);
+        if (last.logs().values().stream().anyMatch(log -> !log.isEmpty())) {
+            return LogBoard.of(stills, judged.run().trace().shards());
+        }
+        return last.objects().isEmpty() ? new FieldBoard() : new ObjectBoard();
+    }
+
+    private Figure.Heading heading(
+            Judged judged, Board board, StatesAtMoment still, List<NodeId> nodes) {
+        StringBuilder told = new StringBuilder();
+        for (NodeId node : nodes) {
+            told.append("; ").append(node);
+            board.tiles(still, node, COLUMNS / 2)
+                    .forEach(tile -> told.append(", " + tile.mark() + " " + tile.words()));
+        }
+        return new Figure.Heading(
+                title() + " · " + judged.variant().name(),
+                Stream.of(Decisive.broken(judged), board.legend())
+                        .filter(words -> !words.isEmpty())
+                        .collect(Collectors.joining("; ")),
+                "What the nodes had in the end" + told + ".",
+                nodes.isEmpty() ? "no node had any data yet" : "");
+    }
+}

@@ -1,0 +1,15 @@
+package dev.anachron.picture.view.chart.state;
+
+import dev.anachron.picture.model.Role;
+
+/**
+ * A cell in the row of a node.
+ *
+ * @param column its index in the row, from 0
+ * @param role its colour
+ * @param group the legend's text for the colour; empty for none
+ * @param mark the name of the entry or object
+ * @param words its content
+ * @param framed whether it is certain
+ */
+record Tile(int column, Role role, String group, String mark, String words, boolean framed) {}

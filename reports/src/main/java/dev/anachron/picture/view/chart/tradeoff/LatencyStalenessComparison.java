@@ -1,0 +1,179 @@
+package dev.anachron.picture.view.chart.tradeoff;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Scale;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.Comparison;
+import dev.anachron.picture.view.chart.Durations;
+import dev.anachron.picture.view.chart.Quantiles;
+import dev.anachron.picture.view.chart.Quantiles.Sample;
+import dev.anachron.picture.view.chart.latency.Latencies;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.scenario.Expectation;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The latency and the staleness of each variant: the trade-off of Abadi's PACELC ("else latency or
+ * consistency", 2012).
+ */
+public final class LatencyStalenessComparison implements Comparison {
+    private static final double FEWEST = 3;
+
+    /**
+     * A variant.
+     *
+     * @param staleMillis the greatest staleness of a read; 0 for none
+     */
+    private record Place(String name, int number, Sample median, Sample p99, double staleMillis) {}
+
+    @Override
+    public String name() {
+        return "latency-staleness";
+    }
+
+    @Override
+    public String title() {
+        return "Latency against staleness of reads";
+    }
+
+    @Override
+    public String caption() {
+        return "Each mark is a variant: to the left its reads are fast, at the bottom they are fresh. It is at"
+                + " the median, and its line ends at the 99th percentile. At 0 no read was stale.";
+    }
+
+    @Override
+    public Optional<Figure> draw(Report report) {
+        List<Place> places = asked(report) ? places(report) : List.of();
+        if (places.size() < FEWEST || places.stream().allMatch(place -> place.staleMillis() == 0)) {
+            return Optional.empty();
+        }
+        List<Series> series = new ArrayList<>();
+        places.forEach(place -> series.add(tail(place)));
+        places.forEach(place -> series.add(end(place)));
+        places.forEach(place -> series.add(mark(place)));
+
+        String alt = places.stream()
+                        .map(LatencyStalenessComparison::told)
+                        .collect(Collectors.joining("; "))
+                + ".";
+        return Optional.of(new Figure(
+                new Figure.Heading(
+                        finding(places),
+                        title()
+                                + ". Diamonds are medians; lines end at p99, with a cross if it had no answer.",
+                        alt,
+                        ""),
+                latency(places),
+                staleness(places),
+                series,
+                List.of(),
+                List.of()));
+    }
+
+    /** Whether the report is about both. */
+    private static boolean asked(Report report) {
+        return expects(report, "latency.read.") && expects(report, "stale");
+    }
+
+    private static boolean expects(Report report, String family) {
+        return report.variants().stream()
+                .flatMap(judged -> judged.variant().expectations().stream())
+                .map(Expectation::subject)
+                .anyMatch(subject -> subject.startsWith(family));
+    }
+
+    private static List<Place> places(Report report) {
+        List<Place> places = new ArrayList<>();
+        int number = 0;
+        for (Judged judged : report.variants()) {
+            Optional<Quantiles> reads =
+                    Latencies.ofReads(judged).filter(Latencies::measured).map(Latencies::sent);
+            double stale = judged.measure("staleness.max");
+            if (reads.isPresent() && reads.get().median().nanos() > 0) {
+                places.add(new Place(
+                        judged.variant().name(),
+                        number,
+                        reads.get().median(),
+                        reads.get().p99(),
+                        Double.isNaN(stale) ? 0 : stale));
+            }
+            number++;
+        }
+        return places;
+    }
+
+    private static Axis latency(List<Place> places) {
+        List<Double> millis = places.stream()
+                .flatMap(place -> Stream.of(place.median().millis(), place.p99().millis()))
+                .sorted()
+                .toList();
+        return new Axis.Numbers(
+                "read latency",
+                "ms",
+                Scale.LOG,
+                millis.get(0) / 2,
+                Durations.tickAbove(millis.get(millis.size() - 1)));
+    }
+
+    private static Axis staleness(List<Place> places) {
+        double most = places.stream().mapToDouble(Place::staleMillis).max().orElse(0);
+        return new Axis.Numbers(
+                "staleness of the stalest read",
+                "ms",
+                Scale.SYMLOG,
+                -0.5,
+                Durations.tickAbove(Math.max(8, most)));
+    }
+
+    /** The fastest and the slowest variant, with their staleness. */
+    private static String finding(List<Place> places) {
+        Comparator<Place> bySpeed =
+                Comparator.comparingLong(place -> place.median().nanos());
+        return "Fastest: " + told(Collections.min(places, bySpeed)) + ". Slowest: "
+                + told(Collections.max(places, bySpeed));
+    }
+
+    private static String told(Place place) {
+        return place.name() + ", " + place.median().text() + ", "
+                + (place.staleMillis() == 0
+                        ? "never stale"
+                        : "up to " + Durations.text(Math.round(place.staleMillis() * SimTime.MILLI))
+                                + " stale");
+    }
+
+    private static Series end(Place place) {
+        return new Series.Points(
+                "",
+                Role.numbered(place.number()),
+                place.p99().over() ? Shape.CROSS : Shape.SQUARE,
+                List.of(Series.Point.of(place.p99().millis(), place.staleMillis())));
+    }
+
+    private static Series tail(Place place) {
+        List<Series.Vertex> ends = List.of(
+                new Series.Vertex(place.median().millis(), place.staleMillis()),
+                new Series.Vertex(place.p99().millis(), place.staleMillis()));
+        return new Series.Line(
+                "", Role.numbered(place.number()), false, Role.repeats(place.number()), ends);
+    }
+
+    private static Series mark(Place place) {
+        Shape shape = Role.repeats(place.number()) ? Shape.HOLLOW_DIAMOND : Shape.DIAMOND;
+        Series.Point point = Series.Point.emphasised(place.median().millis(), place.staleMillis())
+                .noted(place.name());
+        return new Series.Points("", Role.numbered(place.number()), shape, List.of(point));
+    }
+}

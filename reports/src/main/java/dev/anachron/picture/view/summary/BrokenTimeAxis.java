@@ -1,0 +1,55 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.picture.layout.TimeScale;
+import dev.anachron.picture.layout.TimeSpan;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A time axis that consists of separate panels.
+ *
+ * @param panels the panels in the order of time
+ * @param left the left edge of each
+ * @param width the width of each
+ */
+record BrokenTimeAxis(List<Panel> panels, List<Double> left, double width) {
+    static BrokenTimeAxis of(List<Panel> panels, double from, double to, double gap) {
+        double width = (to - from - gap * (panels.size() - 1)) / panels.size();
+        List<Double> left = new ArrayList<>();
+        for (int i = 0; i < panels.size(); i++) {
+            left.add(from + i * (width + gap));
+        }
+        return new BrokenTimeAxis(panels, left, width);
+    }
+
+    /** The panel that shows this moment; -1 for none. */
+    int panel(long nanos) {
+        for (int i = 0; i < panels.size(); i++) {
+            if (panels.get(i).has(nanos)) {
+                return i;
+            }
+        }
+        return FilmRecords.NONE;
+    }
+
+    /** The first panel after this moment; -1 for none. */
+    int next(long nanos) {
+        for (int i = 0; i < panels.size(); i++) {
+            if (panels.get(i).fromNanos() > nanos) {
+                return i;
+            }
+        }
+        return FilmRecords.NONE;
+    }
+
+    /** The position of a moment in a panel; the edge if it is outside. */
+    double x(int panel, long nanos) {
+        Panel one = panels.get(panel);
+        return new TimeScale(
+                        new TimeSpan(one.fromNanos(), one.toNanos()),
+                        left.get(panel),
+                        left.get(panel) + width)
+                .x(nanos);
+    }
+}

@@ -1,0 +1,214 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.base.Action;
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.player.NodeStates;
+import dev.anachron.trace.States;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Writes short captions for the panels. */
+record Captions(FilmRecords records, KeyEvents keyEvents) {
+    private static final int LONGEST_VALUE = 14;
+    private static final int LONGEST_TEXT = 40;
+
+    /** Irregular verbs for sentences; others get an s. */
+    private static final Map<Class<? extends Command>, String> VERBS = Map.of(
+            Command.Acquire.class, "gets",
+            Command.Release.class, "gives back",
+            Command.CompareAndSet.class, "replaces",
+            Command.PutIfAbsent.class, "takes");
+
+    /** The operation of a client, and its result. */
+    String of(DrawnOperation call) {
+        String who = records.name(call.client());
+        String node = call.servedBy() < 0 ? "" : records.name(call.servedBy());
+        if (call.refused()) {
+            return who + "’s " + call.command().function() + " is refused";
+        }
+        if (!call.ok()) {
+            return who + (call.read() ? " gets no answer" : " is not told that it is done");
+        }
+        if (call.isTransaction()) {
+            return who + " " + seen(call).get(0);
+        }
+        if (keyEvents.subject().kind() == PictureSubject.Kind.RETURNED
+                && call.id() == keyEvents.subject().wrong()) {
+            return who + " reads: "
+                    + keyEvents.missed().map(DrawnOperation::argument).orElse("") + " is";
+        }
+        if (call.read()) {
+            String value = found(call);
+            return who + " reads " + value + (node.isEmpty() ? "" : " from " + node)
+                    + (call.id() == keyEvents.subject().wrong() ? ":" : "");
+        }
+        if (keyEvents.subject().kind() == PictureSubject.Kind.TWICE) {
+            return who + " takes " + call.key();
+        }
+        if (call.command().equals(new Command.Acquire(Command.Acquire.ELECTION))) {
+            return who + " is told that it leads";
+        }
+        return who + " " + verb(call) + " " + object(call);
+    }
+
+    /** The end of the caption of a change, such as {@code " at n1"}; empty for other operations. */
+    String place(DrawnOperation call) {
+        boolean changed = call.ok() && !call.read() && !call.isTransaction() && !call.locks();
+        return changed && call.servedBy() >= 0 ? " at " + records.name(call.servedBy()) : "";
+    }
+
+    /** The answer to a read. */
+    static String found(DrawnOperation call) {
+        boolean none = call.result().isEmpty() || call.operation().value().equals(Value.NIL);
+        return none ? "nothing" : brief(List.of(call.operation().value()), call.result());
+    }
+
+    /** The start of an operation. */
+    String asking(DrawnOperation call) {
+        String who = records.name(call.client());
+        if (call.isTransaction()) {
+            return who + " begins a transaction";
+        }
+        return call.read()
+                ? who + " asks for " + call.key()
+                : who + " asks to " + call.command().function() + " " + object(call);
+    }
+
+    /** What a transaction read and wrote, {@code sees x=1 y=1, writes y=0}, and the same shorter. */
+    static List<String> seen(DrawnOperation call) {
+        List<Action> actions =
+                call.operation().value() instanceof Value.Actions done ? done.actions() : List.of();
+        String read = assignments(actions, kind -> !kind.writes());
+        String written = assignments(actions, kind -> kind == Action.Kind.WRITE);
+        String appended = assignments(actions, kind -> kind == Action.Kind.APPEND);
+        String changes = joined(
+                written.isEmpty() ? "" : "writes " + written,
+                appended.isEmpty() ? "" : "appends " + appended);
+        String both = joined(read.isEmpty() ? "" : "sees " + read, changes);
+        return both.isEmpty()
+                ? List.of("does nothing")
+                : List.of(both, changes.isEmpty() ? read : changes);
+    }
+
+    private static String assignments(List<Action> actions, Predicate<Action.Kind> wanted) {
+        return actions.stream()
+                .filter(action -> wanted.test(action.kind()))
+                .map(action -> action.assignment().text())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String joined(String first, String second) {
+        return first + (first.isEmpty() || second.isEmpty() ? "" : ", ") + second;
+    }
+
+    private static String verb(DrawnOperation call) {
+        return VERBS.getOrDefault(call.command().getClass(), call.command().function() + "s");
+    }
+
+    private static String object(DrawnOperation call) {
+
+        return call.locks()
+                ? "the lock"
+                : call.takes() || call.argument().isEmpty() ? call.key() : brief(call.argument());
+    }
+
+    /** The fate of a lost write. */
+    static String lost(FilmRecords records, KeyEvents keyEvents, long atNanos) {
+        return keyEvents
+                .wrong()
+                .map(call -> replaced(records, keyEvents, call, atNanos)
+                        + records.name(call.client()) + "’s "
+                        + (call.adds()
+                                ? "addition"
+                                : call.command().function()
+                                        + (call.argument().isEmpty()
+                                                ? ""
+                                                : " of " + brief(call.argument())))
+                        + " is")
+                .orElse("");
+    }
+
+    /**
+     * {@code n1 overwrites 1 with 2: }, if the written value was replaced at this moment; {@code 2 stays: },
+     * if it never took the place of another one; {@code both are told 2: }, if two additions led to
+     * the same sum.
+     */
+    private static String replaced(
+            FilmRecords records, KeyEvents keyEvents, DrawnOperation call, long atNanos) {
+        ValuePropagation news = new ValuePropagation(records, call.key());
+        String stays = news.winner(call);
+        if (!stays.isEmpty()) {
+            return brief(stays) + " stays: ";
+        }
+        String before = call.servedBy() < 0 ? "" : news.at(call.servedBy(), atNanos - 1);
+        String after = call.servedBy() < 0 ? "" : news.at(call.servedBy(), atNanos);
+        if (!after.isEmpty()
+                && !before.equals(after)
+                && before.equals(ValuePropagation.value(call))) {
+            return records.name(call.servedBy()) + " overwrites " + brief(before) + " with "
+                    + brief(after) + ": ";
+        }
+        boolean same = call.adds()
+                && keyEvents.calls().stream()
+                        .anyMatch(
+                                one -> one.id() != call.id() && one.result().equals(call.result()));
+        return same ? "both are told " + call.result() + ": " : "";
+    }
+
+    /**
+     * {@code n1 and n3 both become proposer}: nodes that took the same role during this time, other
+     * than their first one. Empty if there are not several.
+     */
+    static String rivals(FilmRecords records, long fromNanos, long toNanos) {
+        SortedMap<String, SortedSet<String>> roles = new TreeMap<>();
+        for (NodeStates.Steps steps : records.film().interior().states()) {
+            if (!steps.name().equals(States.ROLE)) {
+                continue;
+            }
+            long at = 0;
+            for (int row = 0; row < steps.at().size(); row++) {
+                at += steps.at().get(row);
+                long role = steps.value().get(row);
+                if (at >= fromNanos
+                        && at <= toNanos
+                        && role >= 0
+                        && role != steps.value().get(0)) {
+                    roles.computeIfAbsent(
+                                    records.film().words().get((int) role), one -> new TreeSet<>())
+                            .add(records.name(steps.party()));
+                }
+            }
+        }
+        return roles.entrySet().stream()
+                .filter(one -> one.getValue().size() == 2)
+                .map(one -> String.join(" and ", one.getValue()) + " both become " + one.getKey())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The text of some values if it is short, or else their number. */
+    static String brief(List<Value> values, String text) {
+        if (text.length() <= LONGEST_VALUE) {
+            return text;
+        }
+        int siblings = values.get(0) instanceof Value.Siblings several
+                ? several.values().size()
+                : values.size();
+        int items = Value.items(values.get(0)).size();
+        return siblings > 1 ? siblings + " values" : items > 1 ? items + " items" : "a long value";
+    }
+
+    static String brief(String value) {
+        return TextWidth.brief(value, LONGEST_TEXT);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.player.Film;
+import dev.anachron.spi.Spelling;
+import dev.anachron.trace.FaultType;
+
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Short names of faults for pictures. */
+final class FaultLabels {
+    private static final int LONGEST_NAME = 44;
+
+    private FaultLabels() {}
+
+    /** Whether the fault stops a party. */
+    static boolean stops(Film.Fault fault) {
+        return fault.type() == FaultType.PAUSE || fault.type() == FaultType.CRASH;
+    }
+
+    /** The state of a party that the fault stops. */
+    static String state(Film.Fault fault) {
+        return fault.type() == FaultType.PAUSE ? "paused" : "down";
+    }
+
+    /** {@code c1 paused}, {@code network cut}. */
+    static String name(Film film, Film.Fault fault) {
+        return switch (fault.type()) {
+            case PAUSE, CRASH -> stopped(film, fault) + " " + state(fault);
+            case PARTITION -> link(film, fault).orElse("network cut");
+            case DELAY, SLOWNESS -> "slow network";
+            case DISK -> "disk fault";
+            case LOSS -> or(fault, "messages lost");
+            case HOLD -> or(fault, "messages held");
+            case REORDERING -> or(fault, "messages reordered");
+            case DUPLICATION -> or(fault, "messages duplicated");
+            case CORRUPTION -> or(fault, "messages altered");
+            case BANDWIDTH -> or(fault, "little bandwidth");
+            case CLOCK -> or(fault, "wrong clock");
+            case BYZANTINE -> or(fault, "traitors");
+            default -> or(fault, Spelling.of(fault.type()).replace('-', ' '));
+        };
+    }
+
+    /** The fault's own description if it is short. */
+    private static String or(Film.Fault fault, String shorter) {
+        return fault.what().length() <= LONGEST_NAME ? fault.what() : shorter;
+    }
+
+    private static String stopped(Film film, Film.Fault fault) {
+        String who = fault.parties().stream()
+                .limit(2)
+                .map(party -> film.parties().get(party).name())
+                .collect(Collectors.joining(" and "));
+        return fault.parties().size() > 2 ? who + " and others" : who;
+    }
+
+    /** The name of a partition that cuts a single link, in one direction or in both. */
+    private static Optional<String> link(Film film, Film.Fault fault) {
+        if (fault.splits() || fault.parties().size() != 2) {
+            return Optional.empty();
+        }
+        String from = film.parties().get(fault.parties().get(0)).name();
+        String to = film.parties().get(fault.parties().get(1)).name();
+        return film.interior().grips().stream()
+                .filter(grip -> film.faults().get(grip.fault()).equals(fault))
+                .findFirst()
+                .map(grip -> grip.from().size() > 1
+                        ? "no link " + from + "–" + to
+                        : to + " does not hear " + from);
+    }
+
+    /** The name with the duration. */
+    static String text(Film film, Film.Fault fault) {
+        long length = fault.untilNanos() - fault.atNanos();
+        return name(film, fault) + (length == 0 ? "" : " for " + span(length));
+    }
+
+    /** {@code 4 s}, {@code 1.5 s}, {@code 14 ms}. */
+    static String span(long nanos) {
+        if (nanos >= SimTime.SECOND) {
+            return seconds(nanos) + " s";
+        }
+        long millis = Math.round(nanos / 1e6);
+        return millis == 0 ? "less than 1 ms" : millis + " ms";
+    }
+
+    /** {@code 4}, {@code 1.5}. */
+    static String seconds(long nanos) {
+        long tenths = Math.round(nanos / 1e8);
+        return tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10);
+    }
+}

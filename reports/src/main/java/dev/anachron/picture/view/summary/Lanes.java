@@ -1,0 +1,186 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.player.Film;
+import dev.anachron.player.NodeStates;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * The lines of the picture from top to bottom: the client with the wrong answer and the node that
+ * it asked; then, on the other side of a cut network, those that had the newer value.
+ *
+ * @param cutY the position of the cut; NaN for none
+ * @param cuts the faults that cut the network there
+ */
+record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double bottom) {
+    /** More nodes would leave too little space for their texts. */
+    private static final int NODES_AT_MOST = 5;
+
+    private static final double CUT = 0.62;
+
+    /** More lines than this are closer together, so that the picture fits on a screen. */
+    private static final int MANY = 6;
+
+    private static final double CLOSE = 0.88;
+
+    static Lanes of(
+            FilmRecords records,
+            KeyEvents keyEvents,
+            Predicate<Integer> shown,
+            double top,
+            double widest) {
+        List<Integer> parties =
+                parties(records, keyEvents).stream().filter(shown).toList();
+        double step = parties.size() > MANY ? widest * CLOSE : widest;
+        Set<Integer> beyond = beyond(records, keyEvents, parties);
+        List<Integer> near =
+                parties.stream().filter(one -> !beyond.contains(one)).toList();
+        List<Integer> far = parties.stream().filter(beyond::contains).toList();
+        Map<Integer, Double> places = new LinkedHashMap<>();
+        double y = top;
+        for (int party : near) {
+            places.put(party, y);
+            y += step;
+        }
+        double cut = Double.NaN;
+        if (!far.isEmpty()) {
+            cut = y - step * (1 - CUT) / 2;
+            y += step * CUT;
+        }
+        for (int party : far) {
+            places.put(party, y);
+            y += step;
+        }
+        return new Lanes(places, cut, cuts(records, near, far), y - step);
+    }
+
+    /** The faults that separate parties of one side from those of the other. */
+    private static List<Film.Fault> cuts(
+            FilmRecords records, List<Integer> near, List<Integer> far) {
+        return records.film().interior().grips().stream()
+                .filter(grip -> near.stream()
+                        .anyMatch(one -> cutFrom(grip, one).stream().anyMatch(far::contains)))
+                .map(grip -> records.film().faults().get(grip.fault()))
+                .toList();
+    }
+
+    private static List<Integer> parties(FilmRecords records, KeyEvents keyEvents) {
+        Set<Integer> order = new LinkedHashSet<>();
+        keyEvents.subject().feats().forEach(feat -> order.add(records.party(feat.node())));
+        first(keyEvents).ifPresent(call -> add(order, call, true));
+        List<Integer> told = new ArrayList<>();
+        Set<Integer> last = new LinkedHashSet<>();
+        keyEvents.missed().ifPresent(call -> add(last, call, false));
+        keyEvents.calls().forEach(call -> add(last, call, false));
+        last.removeAll(order);
+        List<Integer> nodes = IntStream.range(0, records.film().parties().size())
+                .filter(party -> !records.isClient(party))
+                .filter(party -> !order.contains(party) && !last.contains(party))
+                .boxed()
+                .toList();
+        long room = NODES_AT_MOST
+                - IntStream.concat(
+                                order.stream().mapToInt(i -> i), last.stream().mapToInt(i -> i))
+                        .filter(party -> !records.isClient(party))
+                        .count();
+        told.addAll(order);
+        nodes.stream().limit(Math.max(0, room)).forEach(told::add);
+        last.stream().filter(party -> !records.isClient(party)).forEach(told::add);
+        last.stream().filter(records::isClient).forEach(told::add);
+        return told;
+    }
+
+    /** The operation whose client has the top lane. */
+    private static Optional<DrawnOperation> first(KeyEvents keyEvents) {
+        return keyEvents.subject().feats().isEmpty()
+                ? keyEvents.wrong().or(() -> keyEvents.calls().stream().findFirst())
+                : keyEvents.wrong();
+    }
+
+    private static void add(Set<Integer> parties, DrawnOperation call, boolean clientFirst) {
+        if (clientFirst) {
+            parties.add(call.client());
+        }
+        if (call.servedBy() >= 0) {
+            parties.add(call.servedBy());
+        }
+        parties.add(call.client());
+    }
+
+    /** The parties that the client and its node could not reach at that time. */
+    private static Set<Integer> beyond(
+            FilmRecords records, KeyEvents keyEvents, List<Integer> parties) {
+        if (parties.size() < 2) {
+            return Set.of();
+        }
+        if (!keyEvents.subject().feats().isEmpty()) {
+            return cutFrom(
+                    records, parties.get(0), keyEvents.subject().feats().get(0).atNanos());
+        }
+        long at = keyEvents
+                .wrong()
+                .map(DrawnOperation::invokedNanos)
+                .orElseGet(() -> keyEvents.calls().isEmpty()
+                        ? 0
+                        : keyEvents.calls().get(0).invokedNanos());
+        Set<Integer> beyond = cutFrom(records, parties.get(0), at);
+        if (first(keyEvents).filter(call -> call.servedBy() == parties.get(1)).isPresent()) {
+            beyond.addAll(cutFrom(records, parties.get(1), at));
+            beyond.remove(parties.get(1));
+        }
+        beyond.remove(parties.get(0));
+        return beyond;
+    }
+
+    private static Set<Integer> cutFrom(FilmRecords records, int from, long atNanos) {
+        Set<Integer> beyond = new LinkedHashSet<>();
+        List<Film.Fault> faults = records.film().faults();
+        for (NodeStates.Grip grip : records.film().interior().grips()) {
+            Film.Fault fault = faults.get(grip.fault());
+            if (fault.atNanos() > atNanos || fault.untilNanos() < atNanos) {
+                continue;
+            }
+            beyond.addAll(cutFrom(grip, from));
+        }
+        return beyond;
+    }
+
+    /** The parties from which a fault cuts this one off. */
+    static Set<Integer> cutFrom(NodeStates.Grip grip, int from) {
+        Set<Integer> beyond = new LinkedHashSet<>();
+        for (int row = 0; row < grip.cut().size(); row++) {
+            if (grip.cut().get(row) == 1 && grip.from().get(row) == from) {
+                beyond.add((int) grip.to().get(row));
+            } else if (grip.cut().get(row) == 1 && grip.to().get(row) == from) {
+                beyond.add((int) grip.from().get(row));
+            }
+        }
+        return beyond;
+    }
+
+    boolean has(int party) {
+        return y.containsKey(party);
+    }
+
+    double of(int party) {
+        return y.getOrDefault(party, 0.0);
+    }
+
+    boolean isCut() {
+        return !Double.isNaN(cutY);
+    }
+
+    /** Whether a line between two parties crosses the cut. */
+    boolean crosses(int from, int to) {
+        return isCut() && (of(from) < cutY) != (of(to) < cutY);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.anachron.picture.view.summary;
+
+import java.util.List;
+
+/**
+ * The subject of a run's picture.
+ *
+ * @param kind the kind of error
+ * @param wrong the number of the wrong operation; -1 for none
+ * @param missed the number of the operation that it did not see; without an error, that of the
+ *     operation to show; -1 for none
+ * @param sinceNanos the beginning of the error; earlier events appear only in the strip
+ * @param extent the number of errors in words, if they are counted: {@code 3 lost writes}
+ * @param feats the error as actions of nodes, if it does not concern an operation
+ * @param silences the times in which clients got no answer, if these are the subject
+ */
+public record PictureSubject(
+        Kind kind,
+        int wrong,
+        int missed,
+        long sinceNanos,
+        String extent,
+        List<Feat> feats,
+        List<Silence> silences) {
+    /** A run without an error. */
+    public static final PictureSubject GOOD =
+            new PictureSubject(Kind.NOTHING, FilmRecords.NONE, FilmRecords.NONE, 0, "");
+
+    public PictureSubject {
+        feats = List.copyOf(feats);
+        silences = List.copyOf(silences);
+    }
+
+    /** An error that concerns an operation, or none. */
+    public PictureSubject(Kind kind, int wrong, int missed, long sinceNanos, String extent) {
+        this(kind, wrong, missed, sinceNanos, extent, List.of(), List.of());
+    }
+
+    /** An error that the actions of nodes show. */
+    public static PictureSubject of(List<Feat> feats) {
+        return new PictureSubject(
+                Kind.NOTHING, FilmRecords.NONE, FilmRecords.NONE, 0, "", feats, List.of());
+    }
+
+    /** Who led, and when clients got no answer, over the whole run. */
+    public static PictureSubject whole(boolean elections, List<Silence> silences) {
+        Kind kind = elections ? Kind.ELECTIONS : Kind.SILENCES;
+        return new PictureSubject(
+                kind, FilmRecords.NONE, FilmRecords.NONE, 0, "", List.of(), silences);
+    }
+
+    /**
+     * An action of a node.
+     *
+     * @param decided the value that the node decided; empty for other actions
+     * @param wrong why it is an error; empty if it is none
+     */
+    public record Feat(long atNanos, String node, String caption, String decided, String wrong) {}
+
+    /** A time in which a client got no answer. */
+    public record Silence(String client, long fromNanos, long toNanos) {
+        long nanos() {
+            return toNanos - fromNanos;
+        }
+    }
+
+    /** The ways in which an operation can be wrong. */
+    public enum Kind {
+        NOTHING("", "", ""),
+        /** A read returned a value that had been replaced. */
+        OLD("old!", "old answer", "old answers"),
+        /**
+         * A read returned a value older than an earlier read did, though neither value was
+         * certainly replaced.
+         */
+        BACK("older than before!", "answer older than before", "answers older than before"),
+        /** A read returned several values, where a single copy would have one. */
+        SEVERAL("several values!", "answer with several values", "answers with several values"),
+        /** A read returned a value that no order of all operations explains. */
+        IMPOSSIBLE("fits no order!", "answer that fits no order", "answers that fit no order"),
+        /** Two reads after the last change returned different values. */
+        APART("copies differ!", "answer that differs", "answers that differ"),
+        /** A change took effect although it should have been refused. */
+        LATE("too late!", "late write", "late writes"),
+        /** A client waited long for its answer, which is correct. */
+        WAITED("after a long wait!", "long wait", "long waits"),
+        /** A transaction was not isolated from others. */
+        MIXED("not isolated!", "transaction not isolated", "transactions not isolated"),
+        /** Two clients were told that they had got the same thing. */
+        TWICE("already taken!", "taken twice", "taken twice"),
+        /** A deletion had no effect in the end. */
+        RETURNED("back again!", "deleted item back", "deleted items back"),
+        /** The question is how often leaders were elected. */
+        ELECTIONS("", "", ""),
+        /** The question is for how long clients got no answer. */
+        SILENCES("", "", ""),
+        /** An acknowledged write is gone. */
+        LOST("gone!", "lost write", "lost writes");
+
+        private final String cry;
+        private final String one;
+        private final String many;
+
+        Kind(String cry, String one, String many) {
+            this.cry = cry;
+            this.one = one;
+            this.many = many;
+        }
+
+        /** What a picture calls it. */
+        public String cry() {
+            return cry;
+        }
+
+        /** The number with its noun; {@code additions} if all these errors are about additions. */
+        String count(long number, boolean additions) {
+            if (additions && (this == LOST || this == LATE)) {
+                return number
+                        + (this == LOST ? " lost" : " late")
+                        + (number == 1 ? " addition" : " additions");
+            }
+            return number + " " + counted(number);
+        }
+
+        /** {@code old answers}; {@code old answer} if the number is 1. */
+        public String counted(long number) {
+            return number == 1 ? one : many;
+        }
+
+        /** Whether the request is wrong, not its answer. */
+        boolean ofRequest() {
+            return this == LATE || this == MIXED || this == TWICE;
+        }
+
+        /** Whether the answer to a read is wrong. */
+        boolean ofRead() {
+            return switch (this) {
+                case OLD, BACK, SEVERAL, IMPOSSIBLE, APART, RETURNED -> true;
+                default -> false;
+            };
+        }
+
+        /** Whether the whole run tells it better than a moment. */
+        boolean ofWholeRun() {
+            return this == ELECTIONS || this == SILENCES;
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.Label;
+import dev.anachron.picture.layout.TimeScale;
+import dev.anachron.picture.layout.TimeSpan;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Style;
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.player.Film;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Draws on an axis that has the whole run. */
+record Ruler(Canvas canvas, Film film, double left, double right) {
+    /** The greatest distance of a name from its fault. */
+    private static final double NAME_REACH = 160;
+
+    private static final double FAULT_Y = 18;
+
+    /** Marks closer than this are drawn as one. */
+    private static final double NEAR = 2;
+
+    private static final int TICKS = 6;
+
+    private TimeScale scale() {
+        return new TimeScale(new TimeSpan(0, Math.max(1, film.endNanos())), left, right);
+    }
+
+    double x(long nanos) {
+        return scale().x(nanos);
+    }
+
+    void drawFault(Film.Fault fault, double y) {
+        double from = x(fault.atNanos());
+        drawStripes(
+                canvas,
+                Segment.level(from, Math.max(from + 4, x(fault.untilNanos())), y),
+                fault.what());
+    }
+
+    /** The sign for a fault. */
+    static void drawStripes(Canvas canvas, Segment line, String title) {
+        canvas.add(new Mark.Lines(Styles.FAULT, List.of(line)), title);
+        canvas.line(Styles.FAULT_STRIPES, line);
+    }
+
+    /** Draws faults above everything else, with as many names as there is space for. */
+    void drawFaults(List<Film.Fault> faults) {
+        for (Film.Fault fault : faults) {
+            drawFault(fault, FAULT_Y);
+            canvas.label(
+                    Styles.BOLD,
+                    Anchor.MIDDLE,
+                    (x(fault.atNanos()) + x(fault.untilNanos())) / 2,
+                    10.5,
+                    Label.Reach.sideways(NAME_REACH),
+                    FaultLabels.text(film, fault),
+                    FaultLabels.name(film, fault),
+                    "");
+        }
+    }
+
+    void drawLine(double y) {
+        canvas.line(Styles.GRID, Segment.level(left, right, y));
+    }
+
+    /** Draws the ends of operations, which are in the order of time. */
+    void drawMarks(Style style, List<DrawnOperation> calls, double y) {
+        List<Segment> marks = new ArrayList<>();
+        for (DrawnOperation call : calls) {
+            double x = x(call.returnedNanos());
+            boolean joins = !marks.isEmpty() && x - marks.get(marks.size() - 1).endX() <= NEAR;
+            marks.add(Segment.level(joins ? marks.remove(marks.size() - 1).x() : x, x + 1, y));
+        }
+        canvas.add(new Mark.Lines(style, marks));
+    }
+
+    void drawAxis(double y) {
+        for (long at : scale().ticks(TICKS)) {
+            Anchor anchor =
+                    at == 0 ? Anchor.START : x(at) > right - 20 ? Anchor.END : Anchor.MIDDLE;
+            canvas.label(
+                    Styles.MUTED,
+                    anchor,
+                    x(at),
+                    y,
+                    Label.Reach.NONE,
+                    at == 0 ? "0" : scale().label(at, TICKS),
+                    "");
+        }
+    }
+}

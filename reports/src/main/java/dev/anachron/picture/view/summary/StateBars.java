@@ -1,0 +1,437 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.base.Command;
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.Label;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Style;
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.picture.view.summary.FilmRecords.Held;
+import dev.anachron.picture.view.summary.PictureSubject.Feat;
+import dev.anachron.player.Film;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Draws the state of each party during the panels, as a bar with text. */
+final class StateBars {
+
+    private final FilmRecords records;
+    private final KeyEvents keyEvents;
+    private final Canvas canvas;
+    private final BrokenTimeAxis axis;
+    private final Lanes lanes;
+    private final double half;
+
+    /** By party, the stretches of its lane that are covered. */
+    private final Map<Integer, List<Box>> covered = new TreeMap<>();
+
+    /** Whether a party leads or has the lock, only believes so, or just has a value. */
+    private enum Standing {
+        NONE,
+        HAS,
+        LEADS,
+        BELIEVES;
+
+        Style style() {
+            return this == LEADS ? Styles.LEADS : this == BELIEVES ? Styles.BELIEVES : Styles.HAS;
+        }
+    }
+
+    /**
+     * What a bar shows.
+     *
+     * @param lock whether it is a client's lock, not the reign of a node
+     * @param feat the action of which the value tells; null for none
+     * @param numbered the number of the value's version, if that matters
+     */
+    private record State(
+            Standing standing,
+            String value,
+            boolean lock,
+            @Nullable Feat feat,
+            String numbered) {
+        State(Standing standing, String value, boolean lock) {
+            this(standing, value, lock, null, "");
+        }
+    }
+
+    StateBars(
+            FilmRecords records,
+            KeyEvents keyEvents,
+            Canvas canvas,
+            BrokenTimeAxis axis,
+            Lanes lanes,
+            double half) {
+        this.records = records;
+        this.keyEvents = keyEvents;
+        this.canvas = canvas;
+        this.axis = axis;
+        this.lanes = lanes;
+        this.half = half;
+    }
+
+    void draw() {
+        for (int panel = 0; panel < axis.panels().size(); panel++) {
+            double from = axis.left().get(panel);
+            drawCuts(panel);
+            for (int party : lanes.y().keySet()) {
+                canvas.line(Styles.LANE, Segment.level(from, from + axis.width(), lanes.of(party)));
+                drawBars(panel, party);
+                drawTransactions(panel, party);
+                drawStops(panel, party);
+                drawGivingUp(panel, party);
+            }
+        }
+    }
+
+    /** Draws the cut network while it lasts. */
+    private void drawCuts(int panel) {
+        Panel one = axis.panels().get(panel);
+        for (Film.Fault fault : lanes.cuts()) {
+            if (fault.atNanos() < one.toNanos() && fault.untilNanos() > one.fromNanos()) {
+                double from = axis.x(panel, fault.atNanos());
+                Ruler.drawStripes(
+                        canvas,
+                        Segment.level(from, axis.x(panel, fault.untilNanos()), lanes.cutY()),
+                        "");
+            }
+        }
+    }
+
+    /** The parties on whose lanes it has drawn. */
+    Set<Integer> parties() {
+        return covered.keySet();
+    }
+
+    /** How far from the middle of a lane an arrow ends: at the edge of a bar, or else on the line. */
+    double edge(int party, double x) {
+        return covered.getOrDefault(party, List.of()).stream()
+                        .anyMatch(bar -> bar.x() - 1 <= x && x <= bar.x() + bar.width() + 1)
+                ? half
+                : 0;
+    }
+
+    private void box(int party, Style style, double from, double to, String title) {
+        Box box = new Box(from, lanes.of(party) - half, Math.max(1, to - from), 2 * half);
+        covered.computeIfAbsent(party, unused -> new ArrayList<>()).add(box);
+        canvas.box(style, box, title);
+        canvas.keepClear(box);
+    }
+
+    /** Draws the times in which a party is down or paused. */
+    private void drawStops(int panel, int party) {
+        Panel one = axis.panels().get(panel);
+        for (Film.Fault fault : records.film().faults()) {
+            boolean meets = fault.atNanos() < one.toNanos() && fault.untilNanos() > one.fromNanos();
+            if (FaultLabels.stops(fault) && meets && fault.parties().contains(party)) {
+                double from = axis.x(panel, fault.atNanos());
+                double to = axis.x(panel, fault.untilNanos());
+                Ruler.drawStripes(canvas, Segment.level(from, to, lanes.of(party)), "");
+                covered.computeIfAbsent(party, unused -> new ArrayList<>());
+                String word = FaultLabels.state(fault);
+                if (to - from > Styles.BOLD.width(word)) {
+                    canvas.text(
+                            Styles.BOLD.and(Styles.ON_GROUND),
+                            Anchor.MIDDLE,
+                            (from + to) / 2,
+                            lanes.of(party) - 8,
+                            word);
+                }
+            }
+        }
+    }
+
+    /** Writes on a client's line that it got no answer. */
+    private void drawGivingUp(int panel, int party) {
+        boolean waited = keyEvents.subject().kind() == PictureSubject.Kind.WAITED;
+        keyEvents.calls().stream()
+                .filter(one -> one.client() == party && !one.ok() && !one.isTransaction())
+                .filter(one -> axis.panel(one.returnedNanos()) == panel)
+                .limit(1)
+                .forEach(one -> canvas.text(
+                        waited
+                                ? Styles.BOLD.and(Styles.ERROR).and(Styles.ON_GROUND)
+                                : Styles.BOLD.and(Styles.ON_GROUND),
+                        Anchor.MIDDLE,
+                        axis.left().get(panel) + axis.width() / 2,
+                        lanes.of(party) + 4.5,
+                        one.refused() ? "refused" : "no answer"));
+    }
+
+    private void drawBars(int panel, int party) {
+        Panel one = axis.panels().get(panel);
+        List<Held> held = records.held(party, keyEvents.key(), one.fromNanos(), one.toNanos());
+        List<Long> cuts = new ArrayList<>(cuts(one, party, held));
+        for (int i = 0; i + 1 < cuts.size(); i++) {
+            long from = cuts.get(i);
+            int next = i + 1;
+            State state = state(party, held, from, cuts.get(next));
+            while (next + 1 < cuts.size()
+                    && isStopped(party, from, cuts.get(i + 1))
+                            == isStopped(party, cuts.get(next), cuts.get(next + 1))
+                    && state.equals(state(party, held, cuts.get(next), cuts.get(next + 1)))) {
+                next++;
+            }
+            if (state.standing() != Standing.NONE) {
+                boolean stopped = isStopped(party, from, cuts.get(next));
+                drawBar(
+                        state,
+                        late(panel, party),
+                        axis.x(panel, from),
+                        axis.x(panel, cuts.get(next)),
+                        party,
+                        stopped);
+            }
+            i = next - 1;
+        }
+    }
+
+    /** A transaction is a bar as long as it lasts, with what it read and wrote. */
+    private void drawTransactions(int panel, int party) {
+        Panel one = axis.panels().get(panel);
+        for (DrawnOperation call : keyEvents.calls()) {
+            if (call.client() != party
+                    || !call.isTransaction()
+                    || !call.meets(one.fromNanos(), one.toNanos())) {
+                continue;
+            }
+            double from = axis.x(panel, call.invokedNanos());
+            double to = axis.x(panel, call.returnedNanos());
+            box(party, Styles.HAS, from, to, call.command().text());
+            boolean wrong = call.id() == keyEvents.subject().wrong()
+                    && keyEvents.subject().kind() == PictureSubject.Kind.MIXED;
+            boolean waits = !one.has(call.returnedNanos());
+            List<String> words = waits
+                    ? List.of("waits")
+                    : call.ok() ? Captions.seen(call) : List.of("no answer");
+            Lettering style = wrong ? Styles.BOLD.and(Styles.ERROR) : Styles.BOLD;
+            double y = lanes.of(party) + 4.5;
+            String inside = words.stream()
+                    .filter(text -> Styles.BOLD.width(text) + 8 < to - from)
+                    .findFirst()
+                    .orElse("");
+            if (!inside.isEmpty()) {
+                canvas.text(style.and(Styles.ON_LIGHT), Anchor.MIDDLE, (from + to) / 2, y, inside);
+                continue;
+            }
+            double right = axis.left().get(panel) + axis.width() - to;
+            double left = from - axis.left().get(panel);
+            boolean after = right >= left;
+            words.stream()
+                    .filter(text -> Styles.BOLD.width(text) + 8 < Math.max(left, right))
+                    .findFirst()
+                    .ifPresent(text -> canvas.text(
+                            style.and(Styles.ON_GROUND),
+                            after ? Anchor.START : Anchor.END,
+                            after ? to + 5 : from - 5,
+                            y,
+                            text));
+        }
+    }
+
+    private SortedSet<Long> cuts(Panel panel, int party, List<Held> held) {
+        SortedSet<Long> cuts = new TreeSet<>(List.of(panel.fromNanos(), panel.toNanos()));
+        held.forEach(one -> cuts.add(one.fromNanos()));
+        keyEvents.subject().feats().forEach(feat -> cuts.add(feat.atNanos()));
+        for (Film.Reign reign : records.film().reigns()) {
+            if (reign.party() == party) {
+                cuts.addAll(List.of(reign.fromNanos(), reign.toNanos(), reign.outvotedNanos()));
+            }
+        }
+        for (Film.Fault fault : records.film().faults()) {
+            if (FaultLabels.stops(fault) && fault.parties().contains(party)) {
+                cuts.addAll(List.of(fault.atNanos(), fault.untilNanos()));
+            }
+        }
+        for (Film.Tenure tenure : records.film().tenures()) {
+            if (tenure.party() == party) {
+                cuts.addAll(List.of(tenure.fromNanos(), tenure.toNanos()));
+            }
+        }
+        records.merge().ifPresent(merge -> cuts.add(merge.endedNanos()));
+        cuts.removeIf(at -> !panel.has(at));
+        return cuts;
+    }
+
+    private State state(int party, List<Held> held, long fromNanos, long toNanos) {
+        long at = fromNanos + (toNanos - fromNanos) / 2;
+        Feat feat = keyEvents.subject().feats().stream()
+                .filter(one -> !one.decided().isEmpty() && one.atNanos() <= at)
+                .filter(one -> one.node().equals(records.name(party)))
+                .reduce((earlier, later) -> later)
+                .orElse(null);
+        if (feat != null) {
+            return new State(Standing.HAS, feat.decided(), false, feat, "");
+        }
+        if (records.cause() instanceof PictureCause.Merge merge
+                && axis.panel(at) == axis.panel(merge.atNanos())) {
+            boolean merges = merge.to().equals(records.name(party));
+            if (merges || merge.from().equals(records.name(party))) {
+                return new State(
+                        Standing.HAS,
+                        (merges && at < merge.atNanos() ? "no " : "") + merge.item(),
+                        false);
+            }
+        }
+        Optional<Held> now = held.stream()
+                .filter(one -> one.fromNanos() <= at && one.toNanos() > at)
+                .findFirst();
+        String value = now.map(keyEvents::item).orElse("");
+        // In a story about clients that compete for a lock, the service's own leader would be taken
+        // for its holder.
+        boolean ofLock = !keyEvents.calls().isEmpty()
+                && keyEvents.calls().stream().allMatch(DrawnOperation::locks)
+                && keyEvents.subject().feats().isEmpty();
+        for (Film.Reign reign : ofLock ? List.<Film.Reign>of() : records.film().reigns()) {
+            if (reign.party() == party && reign.fromNanos() <= at && reign.toNanos() > at) {
+                return new State(
+                        reign.outvotedNanos() <= at ? Standing.BELIEVES : Standing.LEADS,
+                        value,
+                        false);
+            }
+        }
+        if (records.isClient(party)) {
+            return new State(holds(party, at), "", true);
+        }
+        return new State(
+                value.isEmpty() || !asked(party, at) ? Standing.NONE : Standing.HAS,
+                value,
+                false,
+                null,
+                now.map(one -> records.numbered(one.version())).orElse(""));
+    }
+
+    /**
+     * Whether a node without the newest value was asked. Followers always lag behind a leader, so
+     * their values matter only then.
+     */
+    private boolean asked(int party, long atNanos) {
+        int panel = axis.panel(atNanos);
+        return records.film().reigns().isEmpty()
+                || keyEvents
+                        .wrong()
+                        .filter(one -> keyEvents.subject().kind() == PictureSubject.Kind.LOST
+                                && one.servedBy() == party)
+                        .isPresent()
+                || keyEvents.calls().stream()
+                        .filter(one -> one.servedBy() == party)
+                        .anyMatch(one -> panel >= 0
+                                && one.meets(
+                                        axis.panels().get(panel).fromNanos(),
+                                        axis.panels().get(panel).toNanos()));
+    }
+
+    /** Whether a client has a lock, or goes on as if it had. */
+    private Standing holds(int party, long atNanos) {
+        List<Film.Tenure> past = records.film().tenures().stream()
+                .filter(one -> one.party() == party && one.fromNanos() <= atNanos)
+                .toList();
+        if (past.isEmpty()) {
+            return Standing.NONE;
+        }
+        Film.Tenure last = past.get(past.size() - 1);
+        boolean late = keyEvents
+                .wrong()
+                .filter(one -> one.client() == party && one.returnedNanos() >= atNanos)
+                .filter(one -> keyEvents.subject().kind() == PictureSubject.Kind.LATE)
+                .filter(one -> records.film().tenures().stream()
+                        .filter(other -> other.party() == party)
+                        .noneMatch(other -> other.fromNanos() > last.fromNanos()
+                                && other.fromNanos() < one.invokedNanos()))
+                .isPresent();
+        return last.toNanos() > atNanos ? Standing.LEADS : late ? Standing.BELIEVES : Standing.NONE;
+    }
+
+    private boolean isStopped(int party, long fromNanos, long toNanos) {
+        return records.film().faults().stream()
+                .filter(FaultLabels::stops)
+                .filter(one -> one.parties().contains(party))
+                .anyMatch(one -> one.atNanos() < toNanos && one.untilNanos() > fromNanos);
+    }
+
+    /**
+     * Why a node could not give the newer value: {@code 7 comes 16 ms later}. Empty in other
+     * panels than that of the wrong answer.
+     */
+    private String late(int panel, int party) {
+        DrawnOperation wrong = keyEvents
+                .wrong()
+                .filter(one -> keyEvents.subject().kind().ofRead())
+                .orElse(null);
+        String missed = keyEvents.missed().map(ValuePropagation::value).orElse("");
+        if (wrong == null || missed.isEmpty() || axis.panel(wrong.returnedNanos()) != panel) {
+            return "";
+        }
+        return new ValuePropagation(records, wrong.key())
+                .next(party, axis.panels().get(panel).toNanos())
+                .filter(one -> one.value().equals(missed))
+                .map(one -> Captions.brief(missed) + " comes "
+                        + FaultLabels.span(one.fromNanos() - wrong.returnedNanos()) + " later")
+                .orElse("");
+    }
+
+    private void drawBar(
+            State state, String late, double from, double to, int party, boolean stopped) {
+        box(party, state.standing().style(), from, to, "");
+        if (stopped) {
+            return; // the sign for the fault takes this place
+        }
+        String value = state.feat() == null ? Captions.brief(state.value()) : state.value();
+        boolean wrong = state.feat() != null && !state.feat().wrong().isEmpty();
+        Lettering lettering = Styles.BOLD.and(
+                state.standing() == Standing.LEADS
+                        ? Styles.ON_DARK
+                        : wrong ? Styles.ERROR.and(Styles.ON_LIGHT) : Styles.ON_LIGHT);
+        for (String text :
+                texts(state, value, late, keyEvents.key().equals(Command.Acquire.ELECTION))) {
+            double spare = to - from - lettering.width(text) - 8;
+            if (spare > 0) {
+                canvas.label(
+                        lettering,
+                        Anchor.MIDDLE,
+                        (from + to) / 2,
+                        lanes.of(party) + 4.5,
+                        Label.Reach.sideways(spare / 2),
+                        text);
+                break;
+            }
+        }
+    }
+
+    private static List<String> texts(State state, String value, String late, boolean election) {
+
+        if (state.feat() != null) {
+            return List.of("decided " + value, value);
+        }
+        if (value.isEmpty()) {
+            boolean lock = state.lock() && !election;
+            return switch (state.standing()) {
+                case LEADS -> lock ? List.of("has the lock", "lock") : List.of("leads");
+                case BELIEVES ->
+                    List.of(
+                            lock ? "believes it has the lock" : "believes it leads",
+                            lock ? "lock is over" : "");
+                default -> List.of();
+            };
+        }
+        String has = "has " + value;
+        return switch (state.standing()) {
+            case LEADS -> List.of("leads, " + has, has, value);
+            case BELIEVES -> List.of("believes it leads, " + has, has, value);
+            default ->
+                late.isEmpty()
+                        ? List.of(has + state.numbered(), has, value)
+                        : List.of(has + "; " + late, has, value);
+        };
+    }
+}

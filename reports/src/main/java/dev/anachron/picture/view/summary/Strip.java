@@ -1,0 +1,193 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.Label;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.player.Highlights;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The whole run in a few lines: the answers to clients, the wrong ones among them, and the faults.
+ */
+final class Strip {
+
+    private static final double TALL = 18;
+    private static final double FIRST = 26;
+
+    /** The height of a picture without text. */
+    static final double BARE = 28;
+
+    private static final int NAMES_AT_MOST = 2;
+    private static final int FEW = 2;
+
+    private final FilmRecords records;
+    private final KeyEvents keyEvents;
+    private final Canvas canvas;
+    private final double left;
+    private final double right;
+    private final Ruler ruler;
+    private final List<Integer> clients;
+
+    Strip(FilmRecords records, KeyEvents keyEvents, Canvas canvas, double left, double right) {
+        this.records = records;
+        this.keyEvents = keyEvents;
+        this.canvas = canvas;
+        this.left = left;
+        this.right = right;
+        this.ruler = new Ruler(canvas, records.film(), left, right);
+        this.clients = clients();
+    }
+
+    /**
+     * The clients with wrong answers; if there are none, the client of the first operation in the
+     * story.
+     */
+    private List<Integer> clients() {
+        List<Integer> wronged = Stream.concat(
+                        keyEvents.wrong().stream(), records.calls().stream().filter(this::wrong))
+                .map(DrawnOperation::client)
+                .distinct()
+                .sorted(Comparator.comparing(records::name))
+                .toList();
+        if (!wronged.isEmpty()) {
+            return wronged;
+        }
+        // A client that only looks at the end would make the run seem empty.
+        boolean busy = !keyEvents.calls().isEmpty()
+                && records.calls().stream()
+                                .filter(one ->
+                                        one.client() == keyEvents.calls().get(0).client())
+                                .count()
+                        > FEW;
+        List<DrawnOperation> all = busy ? keyEvents.calls().subList(0, 1) : records.calls();
+        return all.stream().map(DrawnOperation::client).distinct().toList();
+    }
+
+    private boolean wrong(DrawnOperation call) {
+        return switch (keyEvents.subject().kind()) {
+            case NOTHING -> false;
+            // Only the longest wait, and the transaction that shows the contradiction.
+            case WAITED, MIXED -> call.id() == keyEvents.subject().wrong();
+            default ->
+                call.mark() == Highlights.OLD
+                        || call.id() == keyEvents.subject().wrong();
+        };
+    }
+
+    double x(long nanos) {
+        return ruler.x(nanos);
+    }
+
+    double bottom() {
+        return FIRST + TALL;
+    }
+
+    void draw() {
+        ruler.drawFaults(records.film().faults());
+        drawAnswers(bottom());
+        ruler.drawAxis(bottom() + 14);
+        canvas.label(
+                Styles.MUTED,
+                Anchor.END,
+                right,
+                10.5,
+                Label.Reach.sideways(right - left),
+                right > 500 ? "each tick is an answer" : "",
+                "");
+    }
+
+    /** Draws a small picture without text: faults above answers. */
+    void drawBare() {
+        records.film().faults().forEach(fault -> ruler.drawFault(fault, 4));
+        drawMarks(records.calls().stream().filter(this::mine).toList(), BARE);
+    }
+
+    private boolean mine(DrawnOperation call) {
+        return clients.contains(call.client());
+    }
+
+    private List<DrawnOperation> drawMarks(List<DrawnOperation> own, double bottom) {
+        ruler.drawLine(bottom);
+        List<DrawnOperation> ordered = own.stream()
+                .sorted(Comparator.comparing(DrawnOperation::returnedNanos))
+                .toList();
+        List<DrawnOperation> good =
+                ordered.stream().filter(one -> one.ok() && !wrong(one)).toList();
+        ruler.drawMarks(Styles.ANSWERS, good, bottom - TALL / 4);
+        List<DrawnOperation> wrong = ordered.stream().filter(this::wrong).toList();
+        ruler.drawMarks(Styles.WRONG, wrong, bottom - TALL / 2);
+        return wrong;
+    }
+
+    private void drawAnswers(double bottom) {
+        String name = clients.size() > NAMES_AT_MOST
+                ? "clients"
+                : clients.stream().map(records::name).collect(Collectors.joining(", "));
+        String fitting = Stream.of(name, "clients", "all")
+                .filter(one -> Styles.BIG.width(one) < left - 4)
+                .findFirst()
+                .orElse("");
+        canvas.text(Styles.BIG, Anchor.START, 0, bottom - 4, fitting);
+        if (right > 500 && Styles.BIG.width(fitting + " are told") < left) {
+            String told = keyEvents.subject().kind().ofRead()
+                    ? clients.size() == 1 ? "is told" : "are told"
+                    : "";
+            canvas.text(
+                    Styles.MUTED, Anchor.START, Styles.BIG.width(fitting) + 6, bottom - 4, told);
+        }
+        List<DrawnOperation> wrong =
+                drawMarks(records.calls().stream().filter(this::mine).toList(), bottom);
+        if (!wrong.isEmpty()) {
+            drawCount(wrong, bottom);
+        }
+    }
+
+    /** Writes the number of wrong answers as a legend. On the time axis it would look like a burst of them. */
+    private void drawCount(List<DrawnOperation> wrong, double bottom) {
+        if (keyEvents.subject().kind() == PictureSubject.Kind.WAITED) {
+            wrong.forEach(one -> drawWait(one, bottom));
+            return;
+        }
+        boolean adds = wrong.stream().allMatch(DrawnOperation::adds);
+        String extent = keyEvents.subject().extent();
+        String text =
+                extent.isEmpty() ? keyEvents.subject().kind().count(wrong.size(), adds) : extent;
+        canvas.text(Styles.BOLD.and(Styles.ERROR), Anchor.START, 0, 10.5, text);
+    }
+
+    /** Draws how long a client waited, including its earlier requests without an answer. */
+    private void drawWait(DrawnOperation wait, double bottom) {
+        List<DrawnOperation> before = records.calls().stream()
+                .filter(one -> one.client() == wait.client())
+                .filter(one -> one.returnedNanos() <= wait.invokedNanos())
+                .toList();
+        long answered = before.stream()
+                .filter(DrawnOperation::ok)
+                .mapToLong(DrawnOperation::returnedNanos)
+                .max()
+                .orElse(0);
+        boolean again =
+                before.stream().anyMatch(one -> !one.ok() && one.invokedNanos() >= answered);
+        long since = again ? answered : wait.invokedNanos();
+        double from = x(since);
+        double to = x(wait.returnedNanos());
+        String text =
+                wait.ok() ? "waits " + FaultLabels.span(wait.returnedNanos() - since) : "no answer";
+        double half = Styles.BOLD.width(text) / 2 + 5;
+        boolean inside = to - from > 2 * half;
+        canvas.box(Styles.WRONG, new Box(from, bottom - TALL, to - from, TALL), "");
+        double middle = inside ? (from + to) / 2 : to + half > right ? from - half : to + half;
+        canvas.text(
+                inside ? Styles.BOLD.and(Styles.ON_DARK) : Styles.BOLD.and(Styles.ERROR),
+                Anchor.MIDDLE,
+                middle,
+                bottom - 4.5,
+                text);
+    }
+}

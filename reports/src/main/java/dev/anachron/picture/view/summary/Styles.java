@@ -1,0 +1,45 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Style.Classes;
+
+/** The classes of {@code .scene} in the page's style sheet. */
+final class Styles {
+    static final Classes WIDE = new Classes("scene wide");
+    static final Classes NARROW = new Classes("scene narrow");
+    static final Classes BARE = new Classes("scene bare");
+    static final Classes GROUND = new Classes("ground");
+    static final Classes GRID = new Classes("grid");
+    static final Classes LANE = new Classes("lane");
+    static final Classes LENS = new Classes("lens");
+    static final Classes NUMBER = new Classes("number");
+    static final Classes ANSWERS = new Classes("told");
+    static final Classes WRONG = new Classes("wrong");
+    static final Classes FAULT = new Classes("tape");
+    static final Classes FAULT_STRIPES = new Classes("tape dark");
+    static final Classes HAS = new Classes("has");
+    static final Classes LEADS = new Classes("leads");
+    static final Classes BELIEVES = new Classes("believes");
+    static final Classes QUEUE = new Classes("queue");
+    static final Classes MESSAGE = new Classes("letter");
+    static final Classes MINOR_MESSAGE = new Classes("letter thin");
+    static final Classes HEAD = new Classes("head");
+    static final Classes LOST = new Classes("lost");
+    static final Classes ORDER = new Classes("order");
+
+    static final Lettering MUTED = Lettering.of(13, false, "m");
+    static final Lettering SMALL = Lettering.of(13, false, "small");
+    static final Lettering BOLD = Lettering.of(13, true, "b");
+    static final Lettering BIG = Lettering.of(15, true, "big");
+
+    /** The colour of a text about an error. */
+    static final Classes ERROR = new Classes("w");
+
+    /** The colours of texts on a dark bar, on a light one, and on the ground. */
+    static final Classes ON_DARK = new Classes("on");
+
+    static final Classes ON_LIGHT = new Classes("over");
+    static final Classes ON_GROUND = new Classes("halo");
+
+    private Styles() {}
+}

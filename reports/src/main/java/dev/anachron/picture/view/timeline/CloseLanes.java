@@ -1,0 +1,167 @@
+package dev.anachron.picture.view.timeline;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.Label;
+import dev.anachron.picture.layout.TimeScale;
+import dev.anachron.picture.layout.TimeSpan;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Style;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The lanes of an enlarged part: each bar with its value and text, and the arrow of the proof. */
+record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
+    static final double HEIGHT = 76;
+
+    private static final double BAR = 18;
+    private static final int LABEL_AT_MOST = 16;
+
+    /** The position of an operation's bar. */
+    private record Place(double from, double to, double y) {}
+
+    void draw(SortedMap<NodeId, List<Operation>> lanes, double top) {
+        Map<Integer, Place> places = places(lanes, top);
+        drawArrow(places, top);
+        double y = top;
+        for (Map.Entry<NodeId, List<Operation>> lane : lanes.entrySet()) {
+            canvas.text(
+                    Styles.LANE,
+                    Anchor.END,
+                    OperationTimeline.LEFT - 10,
+                    y + 45,
+                    lane.getKey().name());
+            drawLane(lane.getValue(), places);
+            y += HEIGHT;
+        }
+    }
+
+    private Map<Integer, Place> places(SortedMap<NodeId, List<Operation>> lanes, double top) {
+        Map<Integer, Place> places = new TreeMap<>();
+        double y = top + 40;
+        for (List<Operation> operations : lanes.values()) {
+            for (Operation operation : operations) {
+                double from = scale.x(operation.invokedNanos());
+                double to = Math.max(scale.x(operation.returnedNanos()), from + 2);
+                places.put(operation.id(), new Place(from, to, y));
+            }
+            y += HEIGHT;
+        }
+        return places;
+    }
+
+    private void drawLane(List<Operation> operations, Map<Integer, Place> places) {
+        for (Operation operation : operations) {
+            Place place = Objects.requireNonNull(places.get(operation.id()));
+            Style.Classes colour = BarStyle.of(operation, highlights).classes();
+            double middle = (place.from() + place.to()) / 2;
+            drawBar(operation, place, colour);
+            Pointer.draw(
+                    canvas, highlights, operation, new Position(middle, place.y() - BAR / 2 - 4));
+            canvas.label(
+                    Styles.VALUE.and(colour),
+                    Anchor.MIDDLE,
+                    middle,
+                    place.y() + BAR / 2 + 13,
+                    Label.Reach.NONE,
+                    value(operation),
+                    "");
+        }
+    }
+
+    private void drawBar(Operation operation, Place place, Style.Classes colour) {
+        double y = place.y();
+        canvas.add(new Mark.Titled(
+                new Mark.Lines(
+                        Styles.CLOSE_BARS.and(colour),
+                        List.of(Segment.level(place.from(), place.to(), y))),
+                title(operation),
+                operation.id()));
+        if (operation.outcome() == Outcome.INFO && place.to() < OperationTimeline.RIGHT) {
+            double tip = place.to() + 26;
+            canvas.add(new Mark.Lines(
+                    Styles.TAIL,
+                    List.of(
+                            Segment.level(place.to(), tip, y),
+                            new Segment(tip - 5, y - 4, tip, y),
+                            new Segment(tip, y, tip - 5, y + 4))));
+        }
+    }
+
+    /**
+     * Draws the arrow from the end of the missed operation to the beginning of the other one; from
+     * the edge if an end is outside.
+     */
+    private void drawArrow(Map<Integer, Place> places, double top) {
+        Highlights.Arrow arrow = highlights.missed();
+        if (arrow == null) {
+            return;
+        }
+        Place later = places.get(arrow.later());
+        if (later == null) {
+            return;
+        }
+        Place earlier = places.get(arrow.earlier());
+        if (earlier == null) {
+            String label = highlights.labels().getOrDefault(arrow.earlier(), "");
+            canvas.text(
+                    Styles.CALL.and(BarStyle.MISSED.classes()),
+                    Anchor.START,
+                    scale.left() + 4,
+                    top + 6,
+                    "◀ before: " + label);
+            return;
+        }
+        // The arrow connects the edges of the bars, so that the values stay legible.
+        double down = later.y() > earlier.y() ? 1 : later.y() < earlier.y() ? -1 : 0;
+        double startY = earlier.y() + down * BAR / 2;
+        double endY = later.y() - down * BAR / 2;
+        canvas.add(
+                new Mark.Lines(
+                        Styles.ORDER,
+                        List.of(new Segment(earlier.to(), startY, later.from(), endY))),
+                "This had returned before that was invoked");
+    }
+
+    private static String value(Operation operation) {
+        if (operation.command() instanceof Command.Write write) {
+            return "=" + write.value().text();
+        }
+        if (operation.command() instanceof Command.Release) {
+            return operation.ok() ? "released" : "?";
+        }
+        if (operation.value() instanceof Value.Grant grant) {
+            return "token " + grant.token();
+        }
+        return operation.ok() ? shortened(operation.value()) : "?";
+    }
+
+    /** A set may have hundreds of items. The title has all of them. */
+    private static String shortened(Value value) {
+        int items = Value.items(value).size();
+        return value.text().length() <= LABEL_AT_MOST
+                ? value.text()
+                : items > 1 ? items + " items" : "";
+    }
+
+    private static String title(Operation operation) {
+        String end = operation.returnedNanos() == SimTime.NEVER
+                ? "no answer"
+                : TimeSpan.seconds(operation.returnedNanos());
+        String by = operation.servedBy() == null ? "" : ", answered by " + operation.servedBy();
+        return operation.text() + by + "\n" + TimeSpan.seconds(operation.invokedNanos()) + " to "
+                + end;
+    }
+}

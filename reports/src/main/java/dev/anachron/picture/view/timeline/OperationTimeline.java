@@ -1,0 +1,284 @@
+package dev.anachron.picture.view.timeline;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.Label;
+import dev.anachron.picture.layout.TimeScale;
+import dev.anachron.picture.layout.TimeSpan;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.report.Judged;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operation timeline: fault windows, leaders, and a lane for each client with a bar from
+ * invocation to return. There are two forms: the whole run, where all bars of one kind are one
+ * path, and an enlarged part, where each bar has its text.
+ */
+public final class OperationTimeline {
+    static final double WIDTH = 1120;
+    static final double LEFT = 72;
+    static final double RIGHT = 1104;
+
+    private static final double FAULT_ROW = 18;
+    private static final double LEADER_ROW = 20;
+
+    private static final double GAP = 10;
+    private static final double AXIS = 26;
+    private static final int LANES_AT_MOST = 12;
+    private static final int TICKS_AT_MOST = 11;
+
+    private final Highlights highlights;
+    private final TimeScale scale;
+    private final Canvas canvas = new Canvas();
+    private final FaultRows faults;
+    private final List<LeaderSpan> reigns;
+    private final List<LeaderSpan> leaders;
+    private final Shards shards;
+    private final String era;
+    private final List<NodeId> leading;
+    private final List<HoldSpan> holds;
+    private final List<String> locks;
+    private final SortedMap<NodeId, List<Operation>> lanes;
+    private final int more;
+
+    private OperationTimeline(Judged judged, TimeSpan span, Highlights highlights) {
+        Run run = judged.run();
+        this.highlights = highlights;
+        this.scale = new TimeScale(span, LEFT, RIGHT);
+        this.faults = FaultRows.of(run.faults(), scale);
+        this.reigns = LeaderSpan.of(judged.dossier().timeline(), run.simulatedNanos());
+        this.shards = run.trace().shards();
+        this.era = Roles.era(run.trace());
+        this.leaders = reigns.stream()
+                .filter(l -> span.meets(l.span().fromNanos(), l.span().toNanos()))
+                .toList();
+        this.leading =
+                leaders.stream().map(LeaderSpan::node).distinct().sorted().toList();
+        List<HoldSpan> held = HoldSpan.of(run.trace(), run.simulatedNanos());
+        this.locks = held.stream().map(HoldSpan::lock).distinct().sorted().toList();
+        this.holds = held.stream()
+                .filter(hold -> span.meets(hold.span().fromNanos(), hold.span().toNanos()))
+                .toList();
+        SortedMap<NodeId, List<Operation>> all = lanes(run, span);
+        this.lanes = chosen(all, highlights);
+        this.more = all.size() - lanes.size();
+    }
+
+    /**
+     * The whole run.
+     *
+     * @param focus the part in a frame; null for none
+     */
+    public static Drawing overview(Judged judged, Highlights highlights, @Nullable TimeSpan focus) {
+        TimeSpan all = new TimeSpan(0, Math.max(1, judged.run().simulatedNanos()));
+        return new OperationTimeline(judged, all, highlights).draw(false, focus);
+    }
+
+    /** An enlarged part of the run, in which each operation is legible. */
+    public static Drawing closeUp(Judged judged, Highlights highlights, TimeSpan span) {
+        return new OperationTimeline(judged, span, highlights).draw(true, null);
+    }
+
+    /**
+     * The lanes of all clients, including those without operations, so that two pictures can be
+     * compared.
+     */
+    private static SortedMap<NodeId, List<Operation>> lanes(Run run, TimeSpan span) {
+        SortedMap<NodeId, List<Operation>> lanes = new TreeMap<>();
+        for (Operation operation : run.history().operations()) {
+            List<Operation> lane =
+                    lanes.computeIfAbsent(operation.client(), client -> new ArrayList<>());
+            if (span.meets(operation.invokedNanos(), operation.returnedNanos())) {
+                lane.add(operation);
+            }
+        }
+        return lanes;
+    }
+
+    /** If there are too many clients, those with highlighted operations come before the others. */
+    private static SortedMap<NodeId, List<Operation>> chosen(
+            SortedMap<NodeId, List<Operation>> all, Highlights highlights) {
+        SortedMap<NodeId, List<Operation>> chosen = new TreeMap<>();
+        all.entrySet().stream()
+                .sorted(Comparator.comparing(lane -> lane.getValue().stream()
+                        .noneMatch(operation -> highlights.labels().containsKey(operation.id())
+                                || highlights.stale().contains(operation.id()))))
+                .limit(LANES_AT_MOST)
+                .forEach(lane -> chosen.put(lane.getKey(), lane.getValue()));
+        return chosen;
+    }
+
+    private Drawing draw(boolean near, @Nullable TimeSpan focus) {
+        double top = faults.count() * FAULT_ROW + 4;
+        double locksTop = top + leading.size() * LEADER_ROW;
+        double lanesTop = locksTop + locks.size() * LEADER_ROW + GAP;
+        double laneHeight = near ? CloseLanes.HEIGHT : WholeLanes.HEIGHT;
+        double bottom = lanesTop + lanes.size() * laneHeight;
+
+        if (more > 0) {
+            canvas.text(Styles.TICK, Anchor.END, LEFT - 10, bottom + 19, "+ " + more + " clients");
+        }
+        drawFaults(bottom);
+        drawAxis(top, bottom);
+        drawLeaders(top);
+        drawHolds(locksTop);
+        if (focus != null) {
+            double x = scale.x(focus.fromNanos());
+            double width = Math.max(6, scale.x(focus.toNanos()) - x);
+            canvas.box(
+                    Styles.FOCUS,
+                    new Box(x, lanesTop - 5, width, bottom - lanesTop + 5),
+                    "Enlarged below: " + focus.text());
+        }
+        if (near) {
+            new CloseLanes(canvas, scale, highlights).draw(lanes, lanesTop);
+        } else {
+            new WholeLanes(canvas, scale, highlights).draw(lanes, lanesTop);
+        }
+        return canvas.drawing(Styles.PICTURE, WIDTH, bottom + AXIS, "", label(near));
+    }
+
+    private String label(boolean near) {
+        return String.format(
+                Locale.ROOT,
+                "%s of %d operations by %d clients, from %s; %d returned an old value",
+                near ? "Close view" : "Timeline",
+                lanes.values().stream().mapToInt(List::size).sum(),
+                lanes.size(),
+                scale.span().text(),
+                lanes.values().stream()
+                        .flatMap(List::stream)
+                        .filter(o -> highlights.stale().contains(o.id()))
+                        .count());
+    }
+
+    private void drawFaults(double bottom) {
+        for (FaultRows.Placed placed : faults.placed()) {
+            FaultReport fault = placed.fault();
+            double x = scale.x(fault.atNanos());
+            double width = Math.max(1.5, scale.x(fault.untilNanos()) - x);
+            double y = placed.row() * FAULT_ROW;
+            String span = TimeSpan.seconds(fault.atNanos()) + " to "
+                    + TimeSpan.seconds(fault.untilNanos());
+            canvas.box(Styles.FAULT, new Box(x, y, width, bottom - y), fault.what() + ", " + span);
+            canvas.text(Styles.FAULT_LABEL, Anchor.START, placed.labelX(), y + 13, placed.label());
+        }
+    }
+
+    private void drawAxis(double top, double bottom) {
+        List<Segment> lines = new ArrayList<>();
+        for (long tick : scale.ticks(TICKS_AT_MOST)) {
+            double x = scale.x(tick);
+            lines.add(new Segment(x, top, x, bottom + 4));
+            canvas.label(
+                    Styles.TICK,
+                    Anchor.MIDDLE,
+                    x,
+                    bottom + 19,
+                    Label.Reach.NONE,
+                    scale.label(tick, TICKS_AT_MOST),
+                    "");
+        }
+        canvas.add(new Mark.Lines(Styles.GRID, lines));
+    }
+
+    private void drawLeaders(double top) {
+        for (int row = 0; row < leading.size(); row++) {
+            String name = leading.get(row).name();
+            boolean room = fits(name + " leads", LEFT - 10);
+            canvas.text(
+                    Styles.LANE,
+                    Anchor.END,
+                    LEFT - 10,
+                    top + row * LEADER_ROW + 14,
+                    name + (room ? " leads" : ""));
+        }
+        for (LeaderSpan leader : leaders) {
+            double y = top + leading.indexOf(leader.node()) * LEADER_ROW;
+            double x = scale.x(leader.span().fromNanos());
+            double width = Math.max(2, scale.x(leader.span().toNanos()) - x);
+            String text = era + " " + leader.epoch();
+            canvas.box(
+                    Styles.REIGN,
+                    new Box(x, y + 2, width, LEADER_ROW - 4),
+                    leader.node() + " believes it leads " + text + ", from "
+                            + leader.span().text());
+            drawOutvoted(leader, y);
+            if (fits(text, width)) {
+                canvas.label(
+                        Styles.REIGN_LABEL,
+                        Anchor.START,
+                        x + 4,
+                        y + 14,
+                        Label.Reach.NONE,
+                        text,
+                        ""); // "believes it leads" may be there
+            }
+        }
+    }
+
+    /** Draws a row for each lock with its holders. */
+    private void drawHolds(double top) {
+        for (int row = 0; row < locks.size(); row++) {
+            double y = top + row * LEADER_ROW + 14;
+            canvas.text(Styles.LANE, Anchor.END, LEFT - 10, y, locks.get(row));
+        }
+        for (HoldSpan hold : holds) {
+            double y = top + locks.indexOf(hold.lock()) * LEADER_ROW;
+            double x = scale.x(hold.span().fromNanos());
+            double width = Math.max(2, scale.x(hold.span().toNanos()) - x);
+            canvas.box(Styles.REIGN, new Box(x, y + 2, width, LEADER_ROW - 4), hold.text());
+            String name = hold.client().name();
+            String full = name + ", token " + hold.token();
+            String label = fits(full, width) ? full : name;
+            if (fits(label, width)) {
+                canvas.text(Styles.REIGN_LABEL, Anchor.START, x + 4, y + 14, label);
+            }
+        }
+    }
+
+    private static boolean fits(String label, double width) {
+        return Styles.LANE.width(label) + 6 < width;
+    }
+
+    /**
+     * Draws the time in which a node believed that it led although another one led a later term.
+     */
+    private void drawOutvoted(LeaderSpan leader, double y) {
+        long since = leader.outvotedNanos(reigns, shards);
+        if (since >= leader.span().toNanos() || since > scale.span().toNanos()) {
+            return;
+        }
+        double x = scale.x(since);
+        double width = Math.max(1.5, scale.x(leader.span().toNanos()) - x);
+        canvas.box(
+                Styles.OUTVOTED,
+                new Box(x, y + 2, width, LEADER_ROW - 4),
+                leader.node() + " was voted out at " + TimeSpan.seconds(since)
+                        + " and did not know it until "
+                        + TimeSpan.seconds(leader.span().toNanos()));
+        if (width > 150) {
+            canvas.text(
+                    Styles.REIGN_LABEL.and(Styles.UNAWARE),
+                    Anchor.START,
+                    x + 6,
+                    y + 14,
+                    "believes it leads");
+        }
+    }
+}

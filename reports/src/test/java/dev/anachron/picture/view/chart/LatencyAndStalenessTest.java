@@ -1,0 +1,221 @@
+package dev.anachron.picture.view.chart;
+
+import static dev.anachron.picture.view.chart.SampleParts.N1;
+import static dev.anachron.picture.view.chart.SampleParts.fault;
+import static dev.anachron.picture.view.chart.SampleParts.operation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.client.ClientSettings;
+import dev.anachron.client.ClientSettings.Pace;
+import dev.anachron.client.ReadPolicies;
+import dev.anachron.client.SessionRules;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.view.chart.latency.Latencies;
+import dev.anachron.picture.view.chart.latency.LatencyChart;
+import dev.anachron.picture.view.chart.latency.LatencyComparison;
+import dev.anachron.picture.view.chart.latency.LatencyDistributionChart;
+import dev.anachron.picture.view.chart.staleness.SampleStaleness;
+import dev.anachron.picture.view.chart.tradeoff.LatencyStalenessComparison;
+import dev.anachron.report.Judged;
+import dev.anachron.result.ResultJson;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Settings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class LatencyAndStalenessTest {
+    private static final Command READ = new Command.Read("x");
+    private static final Pace HUNDRED_PER_SECOND = new Pace.Rate(100);
+
+    /** A read every 10 ms that takes 2 ms; from 2 s to 6 s each one times out after 400 ms instead. */
+    private static Judged outage(Pace pace) {
+        List<Operation> operations = new ArrayList<>();
+        long at = 0;
+        while (at < 10_000) {
+            boolean cut = at >= 2_000 && at < 6_000;
+            Outcome outcome = cut ? Outcome.INFO : Outcome.OK;
+            operations.add(operation(operations.size(), READ, at, at + (cut ? 400 : 2), outcome));
+            at += cut ? 400 : 10;
+        }
+        return judged("cut-off", pace, operations);
+    }
+
+    private static Judged steady(String name, long millis) {
+        return judged(
+                name, new Pace.Scripted(), List.of(operation(0, READ, 0, millis, Outcome.OK)));
+    }
+
+    private static Judged judged(String name, Pace pace, List<Operation> operations) {
+        ClientSettings client = new ClientSettings(
+                new NodeId("c1"),
+                List.of(N1),
+                pace,
+                new ClientSettings.Levels(ConsistencyLevel.STRONG, ConsistencyLevel.STRONG),
+                ReadPolicies.LEADER,
+                SessionRules.NONE,
+                SimTime.millis(100),
+                SimTime.millis(400));
+        Setup bare = SampleParts.setup();
+        Setup setup = new Setup(
+                bare.durationNanos(),
+                bare.cluster(),
+                bare.network(),
+                List.of(new Setup.ClientPlan(client, null, Settings.of(Map.of()))),
+                List.of(),
+                List.of());
+        return new Judged(
+                new Scenario.Variant(name, "", List.of(), setup, List.of()),
+                SampleParts.judged(name, operations, List.of(), List.of(fault(2, 6, "crash n1")))
+                        .run(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    private static Latencies reads(Judged judged) {
+        return Latencies.ofReads(judged).orElseThrow();
+    }
+
+    @Test
+    void aPercentileAmongTimeOutsIsOverTheTimeOut() {
+        Figure figure = new LatencyChart().draw(outage(HUNDRED_PER_SECOND));
+        assertThat(figure.title()).isEqualTo("10 reads timed out during the fault");
+        assertThat(figure.text())
+                .contains("points \"read timed out\" read cross\n  2 400 !\n")
+                .contains("line read\n  0 2\n  10 2\nline read dashed\n  0 400\n  10 400\n")
+                .contains("400 \"read p99 over 400 ms\"", "2 \"read median 2 ms\"");
+    }
+
+    /** At 100 per second, 400 reads were due in the outage, and 120 during the other waits. */
+    @Test
+    void requestsThatAWaitingClientNeverSentAreCounted() {
+        Judged judged = outage(HUNDRED_PER_SECOND);
+        assertThat(reads(judged).neverSent()).isBetween(519L, 520L);
+        assertThat(new LatencyDistributionChart().draw(judged).text())
+                .startsWith("title: 1.6% of reads timed out, or 33% counting those never sent\n")
+                .contains("steps \"with reads never sent\" read dashed\n");
+    }
+
+    @Test
+    void aClientWithoutARateSkipsNothing() {
+        assertThat(reads(outage(new Pace.Think(SimTime.millis(8)))).neverSent()).isZero();
+    }
+
+    @Test
+    void aSkippedRequestWaitsForTheSlowAnswerBeforeIt() {
+        Latencies reads = reads(judged(
+                "slow",
+                HUNDRED_PER_SECOND,
+                List.of(
+                        operation(0, READ, 0, 305, Outcome.OK),
+                        operation(1, READ, 310, 312, Outcome.OK))));
+        assertThat(reads.neverSent()).isEqualTo(30);
+        assertThat(reads.due().median().millis()).isBetween(140.0, 160.0);
+    }
+
+    @Test
+    void onlyAWaitOfTheWholeTimeOutIsATimeOut() {
+        Operation open = operation(4, READ, 9_900, 9_900, Outcome.INFO);
+        Latencies reads = reads(judged(
+                "mixed",
+                new Pace.Scripted(),
+                List.of(
+                        operation(0, READ, 0, 400, Outcome.FAIL),
+                        operation(1, READ, 1_000, 1_400, Outcome.INFO),
+                        operation(2, READ, 2_000, 2_003, Outcome.FAIL),
+                        operation(3, READ, 3_000, 3_050, Outcome.INFO),
+                        open.at(open.invokedNanos(), SimTime.NEVER))));
+        assertThat(reads.timedOut()).extracting(Operation::id).containsExactly(0, 1);
+        assertThat(reads.failed()).extracting(Operation::id).containsExactly(2);
+        assertThat(reads.abandoned()).extracting(Operation::id).containsExactly(3);
+    }
+
+    @Test
+    void theResultHasTheNumbersOfTheCharts() {
+        assertThat(ResultJson.text(SampleRuns.report(outage(new Pace.Scripted()))))
+                .containsIgnoringWhitespaces("""
+                        "requests": { "read": {
+                          "answered": 600, "timedOut": 10, "abandoned": 0, "failed": 0, "neverSent": 0,
+                          "sent": {
+                            "p50": { "millis": 2, "over": false },
+                            "p99": { "millis": 400, "over": true },
+                            "max": { "millis": 400, "over": true }
+                          },
+                          "due": {
+                        """);
+    }
+
+    @Test
+    void variantsAreComparedByTimeOutsAndThenByMedians() {
+        LatencyComparison comparison = new LatencyComparison();
+        Judged near = steady("near", 1);
+        Judged far = steady("far", 150);
+        assertThat(comparison.draw(SampleRuns.report(near, far)).map(Figure::title))
+                .contains("The read median is 1 ms in near and 150 ms in far");
+        assertThat(comparison
+                        .draw(SampleRuns.report(near, far, outage(HUNDRED_PER_SECOND)))
+                        .orElseThrow()
+                        .text())
+                .startsWith("title: Over 1% of reads timed out only in cut-off\n")
+                .contains("2 \"median 2 ms, p99 over 400 ms; 10 timed out\"");
+        assertThat(comparison.draw(SampleRuns.report(near))).isEmpty();
+    }
+
+    /** One of three reads is stale, so the median of all reads would be 0. */
+    @Test
+    void everyChartGivesThePercentilesOfTheStaleReads() {
+        assertThat(SampleStaleness.small().text())
+                .startsWith("title: 1 read was stale, 1.5 s out of date\n")
+                .contains("points \"stale read\" violation diamond\n  4 1.5 !\n");
+        assertThat(SampleStaleness.smallDistribution().text())
+                .endsWith("steps violation\n  0 33.333333\n  1500 0\n");
+        assertThat(SampleStaleness.byVariant(
+                                SampleRuns.report(steady("weak", 1), outage(new Pace.Scripted())))
+                        .orElseThrow()
+                        .text())
+                .startsWith("title: Reads were stale only in weak, by up to 1.5 s\n")
+                .contains("33% stale: median 1.5 s, p99 1.5 s", "never stale; 10 timed out");
+        String median = SampleStaleness.busyDistribution().guides().get(0).label();
+        assertThat(median).startsWith("stale reads: median");
+        assertThat(SampleStaleness.busy().text()).contains(median);
+    }
+
+    @Test
+    void latencyIsBoughtWithStaleness() {
+        Judged strong = level(outage(new Pace.Scripted()), Double.NaN);
+        Judged bounded = level(steady("bounded", 5), 500);
+        Judged eventual = level(steady("eventual", 1), 4000);
+        LatencyStalenessComparison comparison = new LatencyStalenessComparison();
+        assertThat(comparison
+                        .draw(SampleRuns.report(strong, bounded, eventual))
+                        .orElseThrow()
+                        .text())
+                .startsWith("title: Fastest: eventual, 1 ms, up to 4 s stale. Slowest: bounded,")
+                .contains("symlog -0.5 .. 5000", "points first cross\n  400 0\n");
+        assertThat(comparison.draw(SampleRuns.report(strong, eventual)))
+                .as("two variants are no picture")
+                .isEmpty();
+    }
+
+    private static Judged level(Judged reads, double staleMillis) {
+        Judged measured = SampleElections.measured(
+                "", new TreeMap<>(Map.of("latency.read.p50", 0.0, "staleness.max", staleMillis)));
+        Scenario.Variant variant = new Scenario.Variant(
+                reads.variant().name(),
+                "",
+                List.of(),
+                reads.variant().setup(),
+                measured.variant().expectations());
+        return new Judged(variant, reads.run(), List.of(), measured.measures(), List.of());
+    }
+}

@@ -1,0 +1,53 @@
+package dev.anachron.picture.view.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.picture.figure.Series.Vertex;
+import dev.anachron.picture.view.chart.Quantiles.Sample;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QuantilesTest {
+    private static Quantiles upTo(int count) {
+        return new Quantiles(IntStream.rangeClosed(1, count)
+                .mapToObj(i -> Sample.of(SimTime.millis(i)))
+                .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 99, 1", "4, 50, 2", "4, 51, 3", "100, 95, 95", "100, 99, 99", "100, 57, 57"})
+    void aPercentileIsTheNearestRank(int count, double percentile, double value) {
+        assertThat(upTo(count).at(percentile).millis()).isEqualTo(value);
+    }
+
+    @Test
+    void waitsWithoutAnAnswerRankBehindEvenSlowerAnswers() {
+        Quantiles quantiles = new Quantiles(List.of(
+                new Sample(SimTime.millis(300), true, 2),
+                new Sample(SimTime.millis(800), false, 1),
+                new Sample(SimTime.millis(4), false, 97)));
+        assertThat(quantiles.median().text()).isEqualTo("4 ms");
+        assertThat(quantiles.at(98).text()).isEqualTo("800 ms");
+        assertThat(quantiles.p99().text()).isEqualTo("over 300 ms");
+        assertThat(quantiles.percentOver()).isEqualTo(2);
+    }
+
+    @Test
+    void manySamplesAreThinnedWithoutMovingTheLine() {
+        Quantiles many = upTo(5_000);
+        assertThat(many.steps(99.9)).hasSizeLessThan(500);
+        many.steps(99.9)
+                .forEach(step ->
+                        assertThat(step.y() - many.at(step.x()).millis()).isBetween(0.0, 1.0));
+    }
+
+    @Test
+    void theFewestSamplesAreAllShown() {
+        assertThat(upTo(2).steps(99.9))
+                .containsExactly(new Vertex(0, 1), new Vertex(50, 2), new Vertex(99.9, 2));
+    }
+}

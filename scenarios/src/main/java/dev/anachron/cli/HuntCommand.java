@@ -1,0 +1,172 @@
+package dev.anachron.cli;
+
+import dev.anachron.library.OwnProtocols;
+import dev.anachron.load.Draft;
+import dev.anachron.load.Loaded;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Rendering;
+import dev.anachron.result.ResultFolder;
+import dev.anachron.run.cause.Shrink;
+import dev.anachron.run.cause.Specimen;
+import dev.anachron.run.hunt.Hunt;
+import dev.anachron.run.hunt.Sighting;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.store.TraceStores;
+import dev.anachron.sweep.Design.Part;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron hunt}: chooses faults, sizes and load until a cluster fails. */
+@Command(
+        name = "hunt",
+        description =
+                "Searches for faults under which a cluster breaks a promise, stalls or throws, and ends with the smallest such scenario.")
+final class HuntCommand implements Callable<Integer> {
+
+    @Mixin
+    ScenarioArguments arguments;
+
+    @Mixin
+    HuntArguments hunting;
+
+    @Mixin
+    EngineArguments machines;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description =
+                    "Where a finding goes; out/<scenario>-smallest/hunt-<seed> by default. Several variants, and the findings of --all, get folders below it.")
+    @Nullable
+    Path out;
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            converter = SweepArguments.JobsConverter.class,
+            description =
+                    "How many runs at a time; by default as many as there are processors. With --runs, the result is the same for any number.")
+    @Nullable
+    Integer jobs;
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        OwnProtocols.checkAssertions();
+        Loaded loaded = arguments.load();
+        loaded.notices().forEach(terminal().err()::println);
+        Scenario scenario = loaded.scenario();
+        String name = Shrink.name(scenario.name());
+        String part = hunting.part.equals(Part.WHOLE)
+                ? ""
+                : "-part-" + hunting.part.index() + "-of-" + hunting.part.of();
+        Path root = out == null
+                ? Path.of(
+                        "out", name, "hunt-" + scenario.seed() + (hunting.all ? "-all" : "") + part)
+                : out;
+        Map<Scenario.Variant, Hunt> hunts = new LinkedHashMap<>();
+        for (Scenario.Variant variant : scenario.variants()) {
+            check(folder(root, scenario, variant, 1), name);
+            hunts.put(
+                    variant,
+                    new Hunt(Draft.of(loaded.variantYaml(variant.name())), hunting.scope()));
+        }
+        boolean found = false;
+        for (Map.Entry<Scenario.Variant, Hunt> hunt : hunts.entrySet()) {
+            found |= hunt(hunt.getValue(), scenario, hunt.getKey(), root);
+        }
+        return found ? Exit.NOT_MET : Exit.OK;
+    }
+
+    private Path folder(Path root, Scenario scenario, Scenario.Variant variant, int finding) {
+        Path ofVariant = (out == null && !arguments.variants.isEmpty())
+                        || scenario.variants().size() > 1
+                ? root.resolve(variant.name())
+                : root;
+        return hunting.all ? ofVariant.resolve(Integer.toString(finding)) : ofVariant;
+    }
+
+    private static void check(Path folder, String name) throws CannotWriteException, IOException {
+        if (Files.isDirectory(folder) && !isResult(folder)) {
+            try (Stream<Path> below = Files.list(folder)) {
+                if (below.anyMatch(HuntCommand::isResult)) {
+                    throw new CannotWriteException(
+                            folder
+                                    + " holds several results, as a hunt with variants or --all writes them; choose another --out");
+                }
+            }
+        }
+        ResultFolder.check(folder, name);
+    }
+
+    private static boolean isResult(Path folder) {
+        return Files.exists(folder.resolve("result.json"));
+    }
+
+    /** Returns whether it has found anything. */
+    private boolean hunt(Hunt hunt, Scenario scenario, Scenario.Variant variant, Path root)
+            throws Exception {
+        Hunt.Budget budget = hunting.budget(scenario.variants().size());
+        HuntText text = new HuntText(terminal());
+        text.begin(scenario, variant, hunt);
+        try (HuntProgress progress =
+                new HuntProgress(terminal(), budget, folder(root, scenario, variant, 1))) {
+            Hunt.Result result = hunt.run(
+                    scenario.seed(), budget, machines.engine, machines.master, jobs, progress);
+            progress.found(result.sightings());
+            if (result.sightings().isEmpty() || hunting.all) {
+                text.tried(result);
+            }
+            int number = 0;
+            for (Sighting sighting : result.sightings()) {
+                text.found(sighting);
+                report(hunt, sighting, folder(root, scenario, variant, ++number), progress, text);
+            }
+            Path unused = folder(root, scenario, variant, number + 1);
+            if ((number == 0 || hunting.all) && isResult(unused)) {
+                text.earlier(unused);
+            }
+            return number > 0;
+        }
+    }
+
+    private void report(
+            Hunt hunt, Sighting sighting, Path folder, HuntProgress progress, HuntText text)
+            throws Exception {
+        Draft smallest = hunt.smallest(
+                sighting,
+                jobs == null ? Runtime.getRuntime().availableProcessors() : jobs,
+                (runs, yaml) -> progress.shrunk(sighting, runs, yaml));
+        try (TraceStores stores = TraceStores.temporary()) {
+            Optional<Specimen> told = hunt.told(sighting, smallest, stores);
+            if (told.isPresent()) {
+                told.get().write(folder, Rendering.USUAL, Shell.found(folder));
+                progress.written(sighting);
+                text.smallest(told.get(), folder);
+            } else {
+                Path file = Path.of(folder + ".yaml");
+                HuntProgress.write(file, smallest.yaml());
+                progress.written(sighting);
+                text.aborted(sighting, file);
+            }
+        }
+    }
+
+    private Terminal terminal() {
+        return Terminal.of(spec.commandLine());
+    }
+}

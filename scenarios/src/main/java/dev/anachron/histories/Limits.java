@@ -1,0 +1,58 @@
+package dev.anachron.histories;
+
+import dev.anachron.base.Digits;
+import dev.anachron.text.Characters;
+import dev.anachron.text.MalformedException;
+
+import java.io.IOException;
+
+/** The limits of a history, far above real use, so that a damaged file is refused before it fills the memory. */
+final class Limits {
+    /** The greatest number of values within each other. */
+    static final int DEPTH = 100;
+
+    /** The greatest number of characters of a number. */
+    static final int NUMBER = 1_000;
+
+    /** The greatest number of characters of a text or a word. */
+    static final int TEXT = 10_000_000;
+
+    /** The greatest number of characters of a line, in formats with an operation per line. */
+    static final int LINE = 50_000_000;
+
+    private Limits() {}
+
+    static MalformedException tooLong(String what, int most, int line, int column) {
+        return new MalformedException(
+                line,
+                column,
+                "this " + what + " has more than " + Digits.grouped(most)
+                        + " characters; expected a shorter one");
+    }
+
+    static MalformedException tooDeep(int line, int column) {
+        return new MalformedException(
+                line, column, "more than " + DEPTH + " values within each other");
+    }
+
+    /** Removes and returns the rest of the line, without its end. */
+    static String line(Characters in) throws IOException, MalformedException {
+        StringBuilder line = new StringBuilder();
+        while (in.peek() != Characters.END && in.peek() != '\n') {
+            if (line.length() >= LINE) {
+                throw tooLong("line", LINE, in.line(), 1);
+            }
+            line.appendCodePoint(in.read());
+        }
+        skipLine(in);
+        return line.toString();
+    }
+
+    /** Skips the rest of the line, which may have any length. */
+    static void skipLine(Characters in) throws IOException, MalformedException {
+        boolean ended = false;
+        while (!ended && in.peek() != Characters.END) {
+            ended = in.read() == '\n';
+        }
+    }
+}

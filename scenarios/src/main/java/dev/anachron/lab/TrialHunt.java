@@ -1,0 +1,77 @@
+package dev.anachron.lab;
+
+import dev.anachron.load.Draft;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Rendering;
+import dev.anachron.run.Runs;
+import dev.anachron.run.cause.Specimen;
+import dev.anachron.run.hunt.Hunt;
+import dev.anachron.run.hunt.Scope;
+import dev.anachron.run.hunt.Sighting;
+import dev.anachron.run.hunt.UnhuntableException;
+import dev.anachron.run.sweep.ThisMachine;
+import dev.anachron.store.TraceStores;
+import dev.anachron.sweep.Design.Part;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs a hunt for a test, and describes its finding in the message of the failure. */
+record TrialHunt(Draft draft, List<String> promises) {
+
+    void assertNoFinding(long seed, long runs) {
+        if (runs < 1) {
+            throw new IllegalArgumentException("a hunt of " + runs + " runs; expected 1 or more");
+        }
+        try {
+            Hunt hunt = new Hunt(draft, Scope.of(promises));
+            Hunt.Result result = hunt.run(
+                    seed,
+                    new Hunt.Budget(runs, Hunt.Budget.UNLIMITED, Part.WHOLE),
+                    new ThisMachine(),
+                    null,
+                    null,
+                    new Hunt.Watcher() {});
+            if (!result.sightings().isEmpty()) {
+                throw new AssertionError(told(hunt, result.sightings().get(0), seed));
+            }
+            for (String promise : promises) {
+                if (!result.tried().tested().containsKey(promise)) {
+                    throw new AssertionError(
+                            promise + " was never put to the test in " + runs + " runs");
+                }
+            }
+        } catch (UnhuntableException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("the hunt was interrupted", e);
+        }
+    }
+
+    private static String told(Hunt hunt, Sighting sighting, long seed) {
+        Draft smallest = hunt.smallest(
+                sighting, Runtime.getRuntime().availableProcessors(), (runs, yaml) -> {});
+        String found = sighting.symptom().title() + " in run " + sighting.run()
+                + " of the hunt with seed " + seed + ".\n";
+        try (TraceStores stores = TraceStores.temporary()) {
+            Specimen specimen = hunt.told(sighting, smallest, stores).orElse(null);
+            if (specimen == null) {
+                return found + sighting.symptom().reason() + "\n" + smallest.yaml();
+            }
+            Path folder = TrialRunner.folder()
+                    .resolve(specimen.loaded().scenario().name())
+                    .resolve("hunt-" + seed);
+            specimen.write(
+                    folder,
+                    new Rendering(true, List.of(), false, false),
+                    new Runs.Maker("", "a test"));
+            return found + specimen.loaded().resolvedYaml() + "The run as a page: "
+                    + folder.resolve("report.html").toUri();
+        } catch (IOException | CannotWriteException | InvalidScenarioException e) {
+            return found + smallest.yaml() + "The page cannot be written: " + e.getMessage();
+        }
+    }
+}

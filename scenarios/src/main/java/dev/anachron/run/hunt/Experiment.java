@@ -1,0 +1,66 @@
+package dev.anachron.run.hunt;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.convergence.Convergence;
+import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Tree;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * One run of a hunt.
+ *
+ * @param faults in the order of their {@code at}
+ * @param endNanos the moment after which no fault begins to wait
+ */
+record Experiment(Stage stage, long seed, List<Strike> faults, long endNanos) {
+
+    private static final int KEYS_AT_MOST = 4;
+
+    /**
+     * A fault.
+     *
+     * @param forGood whether it never ends
+     * @param tree the item of {@code faults}
+     */
+    record Strike(long atNanos, Disruption kind, boolean forGood, Tree tree) {}
+
+    Experiment {
+        faults = faults.stream()
+                .sorted(Comparator.comparingLong(Strike::atNanos))
+                .toList();
+    }
+
+    /** The scenario. It is long enough for faults that strike late, and for the quiet time after them. */
+    Draft draft(Subject subject) {
+        Draft draft = stage.draft()
+                .with("seed", Havoc.TREES.of(seed))
+                .with(
+                        "duration",
+                        Havoc.TREES.of(Draft.duration(
+                                endNanos + 3 * subject.quietNanos() + SimTime.seconds(3))));
+        if (stage.finalReads()) {
+            Set<String> keys = subject.calibration.commands().stream()
+                    .map(Command::key)
+                    .distinct()
+                    .limit(KEYS_AT_MOST)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            draft = Load.withFinalReads(
+                    draft,
+                    stage.calm(),
+                    keys,
+                    endNanos,
+                    endNanos + Math.max(subject.quietNanos(), Convergence.QUIET_NANOS) * 3 / 2);
+        }
+        return faults.isEmpty()
+                ? draft
+                : draft.with(
+                        "faults",
+                        Havoc.TREES.of(faults.stream().map(Strike::tree).toList()));
+    }
+}

@@ -1,0 +1,167 @@
+package dev.anachron.generated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Simulation;
+import dev.anachron.generated.Document.Entry;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.scenario.Setup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Takes each key out of generated scenarios, and expects another run, a notice or a refusal.
+ *
+ * <p>A time-out that does not expire changes nothing in one run. So a key fails only if it changes nothing in several
+ * scenarios with the same protocol, workload or fault; after its first effect there, it is not tried again. A key with a
+ * notice is always tried, and must change nothing. {@code -Danachron.keys=5000} tries more scenarios.
+ */
+class EveryKeyMattersTest {
+    private static final int SCENARIOS = Integer.getInteger("anachron.keys", 500);
+
+    /** A key without an effect in this many scenarios counts as ignored. */
+    private static final int TRIES = 8;
+
+    /** Keys that act only in events that few short runs have: overload, a lost answer, a clock that is set. */
+    private static final List<String> RARE = List.of(
+            ".queue",
+            ".on-exception",
+            ".bugs",
+            ".repairs",
+            ".clock",
+            "cache: cluster.settings.ttl",
+            "cache: cluster.settings.fetch-timeout",
+            "cache: cluster.settings.serve-stale",
+            "lab-store: cluster.settings.read-quorum",
+            "lab-store: cluster.settings.write-quorum");
+
+    private final Set<String> effective = new TreeSet<>();
+    private final SortedMap<String, Integer> silent = new TreeMap<>();
+    private final List<String> wrongNotices = new ArrayList<>();
+    private int notices;
+
+    @Test
+    void aKeyChangesTheRunOrGetsANoticeOrARefusal() throws InvalidScenarioException {
+        for (int number = 1; number <= SCENARIOS; number++) {
+            Document scenario = ScenarioGenerator.numbered(number);
+            if (scenario.setup() != null) {
+                tryKeys(scenario);
+            }
+        }
+        silent.keySet().removeAll(effective);
+        silent.values().removeIf(tries -> tries < TRIES);
+        assertThat(wrongNotices)
+                .as("keys that have an effect in spite of their notice")
+                .isEmpty();
+        assertThat(silent)
+                .as("keys without an effect or a notice, and their tries")
+                .isEmpty();
+        assertThat(effective).hasSizeGreaterThan(200);
+        assertThat(notices).isGreaterThan(50);
+    }
+
+    private void tryKeys(Document scenario) throws InvalidScenarioException {
+        Setup setup = Objects.requireNonNull(scenario.setup());
+        Run before = null;
+        for (Entry entry : scenario.entries()) {
+            if (!isKey(scenario, entry)) {
+                continue;
+            }
+            String key = name(scenario, setup, entry.path());
+            String notice = "generated.yaml:" + entry.line() + ":" + entry.firstColumn()
+                    + ": notice: '" + entry.path().get(entry.path().size() - 1) + "' has no effect";
+            boolean noticed =
+                    scenario.load().notices().stream().anyMatch(one -> one.startsWith(notice));
+            if (!noticed && (effective.contains(key) || RARE.stream().anyMatch(key::endsWith))) {
+                continue;
+            }
+            Document changed = scenario.without(List.of(entry));
+            Setup other = changed.setup();
+            if (other == null) {
+                effective.add(key); // refused
+            } else if (!other.equals(setup)) { // otherwise the key repeated its default
+                before = before == null ? run(scenario) : before;
+                Run after = run(changed);
+                if (noticed) {
+                    notices++;
+                    if (!lookAlike(before, after)) {
+                        wrongNotices.add(key + " in\n" + scenario);
+                    }
+                } else if (!before.trace().hash().equals(after.trace().hash())
+                        || !lookAlike(before, after)) {
+                    effective.add(key);
+                } else if (scenario.load().notices().isEmpty() && !isOfIdleFault(entry, before)) {
+                    silent.merge(key, 1, Integer::sum);
+                }
+            }
+        }
+    }
+
+    /** A key without effect may still draw random numbers, which count in the hash. */
+    private static boolean lookAlike(Run one, Run other) {
+        return one.history().operations().equals(other.history().operations())
+                && one.messages().equals(other.messages());
+    }
+
+    /** Whether it is a key with a value, not a section or an item of a list. */
+    private static boolean isKey(Document scenario, Entry entry) {
+        List<Object> path = entry.path();
+        return path.size() > 1
+                && path.get(path.size() - 1) instanceof String
+                && !path.contains("probe") // its keys are for a measurement after the run
+                && (!(scenario.value(path) instanceof Map<?, ?>)
+                        || path.get(path.size() - 2).equals("versions"));
+    }
+
+    /** The transcript of such a run says that the fault had no effect. */
+    private static boolean isOfIdleFault(Entry entry, Run run) {
+        return entry.path().get(0).equals("faults")
+                && run.faults().stream()
+                        .filter(fault -> entry.path().get(1).equals(fault.planned()))
+                        .noneMatch(Run.FaultReport::hadEffect);
+    }
+
+    /** A key with the code that has to honour it: {@code raft: cluster.settings.lease}. */
+    private static String name(Document scenario, Setup setup, List<Object> path) {
+        String key = path.stream()
+                .filter(String.class::isInstance)
+                .map(step -> step.toString().replaceAll("\\b([ncr]\\d+|g|[A-Z]\\w+)\\b", "*"))
+                .collect(Collectors.joining("."))
+                .replace("versions.new.settings", "settings");
+        String protocol = setup.cluster().protocol().name();
+        if (key.startsWith("cluster.settings") || key.startsWith("cluster.disk")) {
+            return protocol + ": " + key;
+        }
+        if (!path.get(0).equals("clients") || path.contains("workload")) {
+            return key;
+        }
+        Setup.ClientPlan client = setup.clients().get((Integer) path.get(1));
+        boolean session = client.workload() != null
+                && client.workload()
+                        .factory()
+                        .apply(client.workloadSettings(), 1)
+                        .needsSessions();
+        // Each level is other code.
+        return protocol
+                + (session ? " with a session: " : ": ")
+                + key
+                + (path.contains("consistency") ? " " + scenario.value(path) : "");
+    }
+
+    private static Run run(Document scenario) throws InvalidScenarioException {
+        return Simulation.of(
+                        Objects.requireNonNull(scenario.setup()),
+                        scenario.load().scenario().seed())
+                .withoutTrace()
+                .run();
+    }
+}

@@ -1,0 +1,167 @@
+package dev.anachron.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Verdict;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.engine.Simulation;
+import dev.anachron.fault.Cue;
+import dev.anachron.history.Outcome;
+import dev.anachron.load.Draft;
+import dev.anachron.load.variant.VariantContent;
+import dev.anachron.run.cause.Specimen;
+import dev.anachron.store.TraceStores;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Faults that wait for events, and what hunts have found with them. */
+class TriggersTest {
+
+    private static Draft raft(String faults) {
+        return Draft.of(
+                "name: t\nseed: 1\nduration: 3s\ncluster: { protocol: raft, nodes: 3 }\nclients: [{ name: c1, workload: register }]\nfaults: "
+                        + faults);
+    }
+
+    private static Run run(Draft draft, long seed) {
+        return Simulation.run(draft.setup().orElseThrow(), seed);
+    }
+
+    private static List<Noted> noted(Run run, Cue cue) {
+        return run.trace()
+                .of(Noted.class)
+                .filter(noted -> Cue.of(noted.fact()) == cue)
+                .toList();
+    }
+
+    @Test
+    void aFaultStrikesTheNodeThatHadTheEvent() {
+        Run run = run(raft("[{ when: vote, for: 5ms, crash: it }]"), 1);
+        Noted vote = noted(run, Cue.VOTE).get(0);
+        FaultReport crash = run.faults().get(0);
+        assertThat(crash.parties()).containsExactly(vote.node());
+        assertThat(List.of(crash.atNanos(), crash.untilNanos()))
+                .containsExactly(vote.atNanos(), vote.atNanos() + SimTime.millis(5));
+    }
+
+    @Test
+    void eventsAreCountedFromAtAndOnTheTargetsOnly() {
+        Run run = run(
+                raft(
+                        "[{ at: 1s, when: { event: commit, on: n2, nth: 3, after: 2ms }, pause: it }]"),
+                1);
+        Noted third = noted(run, Cue.COMMIT).stream()
+                .filter(one ->
+                        one.atNanos() >= SimTime.SECOND && one.node().name().equals("n2"))
+                .toList()
+                .get(2);
+        assertThat(run.faults().get(0).atNanos()).isEqualTo(third.atNanos() + SimTime.millis(2));
+    }
+
+    @Test
+    void messagesAreHeldUntilTheNextElection() {
+        Run run = run(raft("[{ at: 1s, until: election, hold: { from: leader } }]"), 1);
+        assertThat(run.faults().get(0).untilNanos())
+                .isEqualTo(noted(run, Cue.ELECTION).get(1).atNanos());
+    }
+
+    @Test
+    void aFaultThatNeverStrikesIsNamed() throws Exception {
+        try (TraceStores stores = TraceStores.temporary()) {
+            assertThat(Specimen.of(raft("[{ when: { sent: InstallSnapshot }, crash: it }]"), stores)
+                            .judged()
+                            .vacuity())
+                    .containsExactly(
+                            "no fault touched anything (fault 1 waited in vain for: sent InstallSnapshot)");
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "when: vot, crash: it | did you mean 'vote'",
+                "when: { sent: VoteRepl }, crash: it | did you mean 'VoteReply'",
+                "when: { event: vote, sent: VoteReply }, crash: it | waits for one event, not 2",
+                "when: { event: vote, nth: 0 }, crash: it | expected 1 or more",
+                "at: 1s, until: 2s, crash: n1 | expected 'at' for a moment, or 'for' for a length",
+                "when: vote, every: 1s, crash: it | strikes once",
+                "when: vote, note: now, crash: it | a note needs a fixed moment",
+                "at: 1s, crash: it | as the target of a fault with 'when'",
+                "at: 1s, until: vote, restart: n1 | does not last"
+            })
+    void aSlipGetsItsCause(String fault, String message) {
+        assertThatThrownBy(() -> raft("[{ " + fault + " }]").load()).hasMessageContaining(message);
+    }
+
+    /** The first copy of the write is refused. The second one is late, and reaches the node when it leads. */
+    @ParameterizedTest(name = "a copy after {0}: {1}")
+    @CsvSource({"1ms, FAIL", "500ms, INFO"})
+    void aRefusedChangeHasFailedOnlyIfItsCopyWasRefusedToo(String later, Outcome outcome) {
+        Draft draft = raft("[{ at: 0ms, for: 5ms, duplicate: { type: Request, share: 100%, by: "
+                        + later + " } }, { at: 60ms, timeout: n1 }]")
+                .with("clients", "[{ name: c1, timeout: 50ms }]")
+                .with(
+                        "script",
+                        "[{ at: 1ms, client: c1, write: { x: 1 } }, { at: 1s, client: c1, read: x }]");
+        Run run = run(draft, 1);
+        assertThat(run.history().operation(0).outcome()).isEqualTo(outcome);
+        assertThat(Judgement.verdict("linearizable", run).status()).isEqualTo(Verdict.Status.VALID);
+    }
+
+    @Test
+    void aRemovedServerStopsSendingClientsToItsLastLeader() {
+        Draft draft = raft("""
+                [{ at: 1ms, for: 20ms, crash: n1 }, { at: 321ms, membership: { remove: [n1, n3] } },
+                 { at: 621ms, membership: { add: all } }, { at: 622ms, membership: { remove: [n3, n2] } }]""")
+                .with(
+                        "cluster.settings",
+                        "{ pre-vote: true, membership-change: joint, entries-per-message: 1, snapshot-every: 4 }")
+                .with("clients", "[{ name: c2, workload: { register: { reads: 80% } } }]");
+        assertThat(run(draft, 733_908).history().operations())
+                .anyMatch(one -> one.ok() && one.invokedNanos() > SimTime.seconds(2));
+    }
+
+    @Test
+    void aDuplicateDoesNotHideThatTheNewsOfAChangeWasLost() {
+        Draft draft =
+                raft("[{ at: 150ms, for: 1s, loss: { share: 30% } }, { at: 150ms, for: 1s, duplicate: { share: 30%, by: 10ms } }]")
+                        .with(
+                                "cluster",
+                                "{ protocol: zab, nodes: 1, settings: { session-timeout: 1s } }")
+                        .with(
+                                "clients",
+                                "[{ name: c2, workload: { lock-queue: { rest: 50ms } } }, { name: c3, workload: { lock-queue: { rest: 50ms } } }]");
+        assertThat(run(draft, 783_147).history().operations())
+                .anyMatch(one -> one.ok() && one.invokedNanos() > SimTime.seconds(2));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void theCoreThatIsPrintedIsTheOneThatIsHealed(long seed) throws Exception {
+        VariantContent content = raft("[]")
+                .with("cluster.nodes", "5")
+                .with("nemesis", "{ from: 1s, havoc: 1s, kinds: [crash], heal: core }")
+                .content(seed);
+        String core = content.resolved().drawn().values().stream()
+                .filter(value -> value.name().equals("core"))
+                .findFirst()
+                .orElseThrow()
+                .text();
+        Run run = Simulation.run(Objects.requireNonNull(content.setup()), seed);
+        List<String> broken = run.faults().stream()
+                .filter(fault -> fault.untilNanos() == run.simulatedNanos())
+                .map(fault -> fault.parties().get(0).name())
+                .toList();
+        assertThat(broken).hasSize(2).doesNotContain(core.split(" ", -1));
+    }
+}

@@ -1,0 +1,47 @@
+package dev.anachron.check.invariant;
+
+import dev.anachron.check.Checker;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.trace.NodeException;
+
+import java.util.List;
+
+/** No node throws an exception or fails an assertion. */
+public final class NoExceptions implements Checker {
+
+    public static final String NAME = "no-exceptions";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String promise() {
+        return "No node throws an exception or fails an assertion.";
+    }
+
+    @Override
+    public boolean needsTrace() {
+        return true;
+    }
+
+    @Override
+    public Verdict judge(Dossier run) {
+        return check(run);
+    }
+
+    @Override
+    public Verdict check(Dossier part) {
+        List<NodeException> thrown = part.trace().aftermath().exceptions();
+        if (thrown.isEmpty()) {
+            return Verdict.valid("Every handler ran to its end.");
+        }
+        NodeException first = thrown.get(0);
+        return Verdict.invalid(
+                first.sentence(),
+                List.of(new Verdict.Evidence(
+                        -1, first.atNanos(), first.sentence(), List.of(first.node()))));
+    }
+}

@@ -1,0 +1,219 @@
+package dev.anachron.check.linearizability;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.check.ProgramOrder;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides a set or a list that only grows, without a search. The reads show the order: each must contain the
+ * shorter ones, and an item was added after the longest read without it and before the shortest read with it. The
+ * object is linearizable if real time does not contradict this order.
+ */
+final class GrowingCollection {
+    /** The search copies the collection at each addition, which is too costly from this many items on. */
+    static final int LARGE = 2_000;
+
+    private final List<Operation> operations;
+    private final boolean list;
+    private final List<Operation> reads = new ArrayList<>();
+
+    /** By item, the time in which it was first added. */
+    private final Map<Value, Span> additions = new LinkedHashMap<>();
+
+    private record Span(long fromNanos, long toNanos) {
+        Span earlier(Span other) {
+            return new Span(Math.min(fromNanos, other.fromNanos), Math.min(toNanos, other.toNanos));
+        }
+    }
+
+    /** The latest invocation among all that must come earlier, and an item that shows why it must. */
+    private long latestNanos = Long.MIN_VALUE;
+
+    private @Nullable Value latestItem;
+
+    private List<Value> conflict = List.of();
+
+    private GrowingCollection(List<Operation> operations, boolean list) {
+        this.operations = operations;
+        this.list = list;
+    }
+
+    /** The operations on one object; null unless it is a set that only grows, or such a list of unique items. */
+    static @Nullable GrowingCollection of(List<Operation> told) {
+        List<Operation> operations = IntStream.range(0, told.size())
+                .mapToObj(ProgramOrder.of(told)::moved)
+                .toList();
+        GrowingCollection collection = new GrowingCollection(
+                operations,
+                operations.stream().anyMatch(one -> one.command() instanceof Command.Append));
+        for (Operation operation : operations) {
+            if (operation.outcome() != Outcome.FAIL && !collection.takes(operation)) {
+                return null;
+            }
+        }
+        collection.reads.sort(Comparator.comparingInt(read -> items(read).size()));
+        collection.conflict = collection.firstConflict();
+        return collection;
+    }
+
+    private boolean takes(Operation operation) {
+        if (operation.command() instanceof Command.Read) {
+            if (!operation.ok()) {
+                return true;
+            }
+            reads.add(operation);
+            Value value = operation.value();
+            return value.equals(Value.NIL)
+                    || (list ? value instanceof Value.Listing : value instanceof Value.Items);
+        }
+        Value item = added(operation);
+        if (item == null || (list && additions.containsKey(item))) {
+            return false;
+        }
+        additions.merge(
+                item,
+                new Span(operation.invokedNanos(), operation.latestEffectNanos()),
+                Span::earlier);
+        return true;
+    }
+
+    private @Nullable Value added(Operation operation) {
+        if (list) {
+            return operation.command() instanceof Command.Append append
+                            && !(append.item() instanceof Value.Text)
+                    ? append.item()
+                    : null;
+        }
+        return operation.command() instanceof Command.Insert insert ? insert.item() : null;
+    }
+
+    private static List<Value> items(Operation read) {
+        return read.value() instanceof Value.Listing listing
+                ? listing.values()
+                : Value.Items.of(read.value()).items();
+    }
+
+    /** The one or two items that cannot be linearized; empty if the object is linearizable. */
+    List<Value> conflictingItems() {
+        return conflict;
+    }
+
+    /** The operations without all other items, which are few enough for the search to explain the conflict. */
+    List<Operation> breach() {
+        List<Operation> kept = new ArrayList<>();
+        for (Operation one : operations) {
+            Value item = added(one);
+            if (item != null && conflict.contains(item)) {
+                kept.add(one);
+            } else if (one.command() instanceof Command.Read && one.ok()) {
+                kept.add(restricted(one));
+            }
+        }
+        return kept;
+    }
+
+    private Operation restricted(Operation read) {
+        List<Value> left = items(read).stream().filter(conflict::contains).toList();
+        return new Operation(
+                read.id(),
+                read.client(),
+                read.process(),
+                read.command(),
+                read.invokedNanos(),
+                read.returnedNanos(),
+                read.outcome(),
+                left.isEmpty() ? Value.NIL : list ? new Value.Listing(left) : new Value.Items(left),
+                read.version(),
+                read.position(),
+                read.servedBy());
+    }
+
+    private List<Value> firstConflict() {
+        Set<Value> seen = new LinkedHashSet<>();
+        List<Value> before = List.of();
+        long readNanos = Long.MIN_VALUE;
+        for (Operation read : reads) {
+            List<Value> now = items(read);
+            List<Value> fresh = list
+                    ? now.subList(before.size(), now.size())
+                    : now.stream().filter(item -> !seen.contains(item)).toList();
+            List<Value> found = fork(before, now, fresh);
+            if (found.isEmpty() && !fresh.isEmpty()) {
+                follow(readNanos, fresh.get(0));
+                found = add(fresh, seen);
+            }
+            if (!found.isEmpty()) {
+                return found;
+            }
+            if (read.returnedNanos() < latestNanos) {
+                return withLatest(now.get(0));
+            }
+            readNanos = Math.max(readNanos, read.invokedNanos());
+            before = now;
+        }
+        for (Map.Entry<Value, Span> addition : additions.entrySet()) {
+            long toNanos = addition.getValue().toNanos();
+            if (!seen.contains(addition.getKey()) && toNanos < Math.max(latestNanos, readNanos)) {
+                return withLatest(addition.getKey());
+            }
+        }
+        return List.of();
+    }
+
+    /** Two items that show that a read does not continue a shorter one; empty if it does. */
+    private List<Value> fork(List<Value> before, List<Value> now, List<Value> fresh) {
+        if (list) {
+            for (int i = 0; i < before.size(); i++) {
+                if (!before.get(i).equals(now.get(i))) {
+                    return List.of(before.get(i), now.get(i));
+                }
+            }
+        } else if (before.size() + fresh.size() > now.size()) {
+            Value.Items all = new Value.Items(now);
+            return List.of(
+                    before.stream().filter(item -> !all.has(item)).findFirst().orElseThrow(),
+                    fresh.get(0));
+        }
+        return List.of();
+    }
+
+    /** Places the items that a read is the first to show: those of a list in their order, those of a set in any. */
+    private List<Value> add(List<Value> fresh, Set<Value> seen) {
+        long earlierNanos = latestNanos;
+        Value earlierItem = latestItem;
+        for (Value item : fresh) {
+            Span span = additions.get(item);
+            if (span == null || !seen.add(item)) {
+                return List.of(item);
+            }
+            if (span.toNanos() < (list ? latestNanos : earlierNanos)) {
+                latestItem = list ? latestItem : earlierItem;
+                return withLatest(item);
+            }
+            follow(span.fromNanos(), item);
+        }
+        return List.of();
+    }
+
+    private void follow(long invokedNanos, Value item) {
+        if (invokedNanos > latestNanos) {
+            latestNanos = invokedNanos;
+            latestItem = item;
+        }
+    }
+
+    private List<Value> withLatest(Value item) {
+        return latestItem == null ? List.of(item) : List.of(latestItem, item);
+    }
+}

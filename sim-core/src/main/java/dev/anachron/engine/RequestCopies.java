@@ -1,0 +1,54 @@
+package dev.anachron.engine;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The requests that the network has duplicated. A client that is refused cannot know of a copy, which may take effect later. So
+ * its operation has failed only when all copies were refused or lost.
+ */
+final class RequestCopies {
+
+    private record Attempt(NodeId client, long serial, long number) {}
+
+    /** How many messages of each are neither refused nor lost. Only the latest operation of each client is kept. */
+    private final Map<Attempt, Integer> open = new LinkedHashMap<>();
+
+    void duplicated(Request request) {
+        open.keySet()
+                .removeIf(old ->
+                        old.client().equals(request.client()) && old.serial() < request.serial());
+        open.merge(
+                new Attempt(request.client(), request.serial(), request.attempt()),
+                2,
+                (before, two) -> before + 1);
+    }
+
+    void sent(NodeId receiver, Message message) {
+        if (!open.isEmpty()
+                && message instanceof Response response
+                && !(response instanceof Response.Done)) {
+            close(new Attempt(receiver, response.serial(), response.attempt()));
+        }
+    }
+
+    void lost(Message message) {
+        if (!open.isEmpty() && message instanceof Request request) {
+            close(new Attempt(request.client(), request.serial(), request.attempt()));
+        }
+    }
+
+    private void close(Attempt attempt) {
+        open.computeIfPresent(attempt, (same, count) -> count == 1 ? null : count - 1);
+    }
+
+    boolean isOpen(NodeId client, long serial) {
+        return open.keySet().stream()
+                .anyMatch(attempt -> attempt.client().equals(client) && attempt.serial() == serial);
+    }
+}

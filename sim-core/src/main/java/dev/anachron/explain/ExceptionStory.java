@@ -1,0 +1,41 @@
+package dev.anachron.explain;
+
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.NodeException;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.Input;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+
+/** The story of an exception in a node: what the node did last, and the input that it could not handle. */
+final class ExceptionStory {
+
+    private static final int FACTS_AT_MOST = 3;
+
+    private ExceptionStory() {}
+
+    static List<Claim> of(NodeException thrown, StoryBuilder story) {
+        long endNanos = thrown.atNanos();
+        List<Noted> facts = StoryBuilder.last(
+                story.trace()
+                        .of(Noted.class)
+                        .filter(noted ->
+                                noted.node().equals(thrown.node()) && noted.atNanos() <= endNanos)
+                        .toList(),
+                FACTS_AT_MOST);
+        facts.forEach(story::state);
+        story.trace()
+                .of(Input.class)
+                .filter(input ->
+                        input.process().equals(thrown.node()) && input.atNanos() == endNanos)
+                .reduce((one, later) -> later)
+                .ifPresent(story::goBackFrom);
+        story.timeline().faults().stream()
+                .map(Span::began)
+                .filter(strike -> strike.description().type() == FaultType.EXCEPTION)
+                .findFirst()
+                .ifPresent(strike -> story.add(new Step.Fault(endNanos, strike)));
+        return story.end(facts.isEmpty() ? 0 : facts.get(0).atNanos(), endNanos, null);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.anachron.explain;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Search;
+import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The story of a removed item that came back: which copy still had it, and when that met the copy without it. */
+final class ReturnedItemStory {
+    private ReturnedItemStory() {}
+
+    static List<Claim> of(Operation removal, Operation read, StoryBuilder story) {
+        Value item = ((Command.Remove) removal.command()).item();
+        story.add(new Step.Acknowledged(removal.returnedNanos(), removal));
+        merge(removal, item, read.returnedNanos(), story).ifPresent(merge -> {
+            story.add(merge);
+            story.goBackFrom(merge.message());
+        });
+        story.add(new Step.Seen(read.returnedNanos(), read, item, List.of()));
+        return story.end(
+                removal.invokedNanos(),
+                read.returnedNanos(),
+                new Conclusion.Returned(read.returnedNanos(), read, removal, item));
+    }
+
+    /**
+     * The first copy with the item that reached the node after it had removed the item. It counts only if the node then sent
+     * the item itself, since a node may ignore a copy.
+     */
+    private static Optional<Copy.Merged> merge(
+            Operation removal, Value item, long untilNanos, StoryBuilder story) {
+        NodeId node = removal.servedBy();
+        long removedNanos = Exchange.of(removal, story.trace()).answeredNanos();
+        List<NodeId> nodes = story.part.shard().nodes();
+        Map<Long, Long> underWay = new TreeMap<>();
+        Copy.Merged first = null;
+        for (TraceEvent event : story.trace().events()) {
+            if (event.atNanos() > untilNanos) {
+                break;
+            } else if (event instanceof Sent sent
+                    && sent.to().equals(node)
+                    && !sent.from().equals(node)
+                    && nodes.contains(sent.from())) {
+                underWay.put(sent.id(), sent.atNanos());
+            } else if (event instanceof Delivered came && first == null) {
+                Long sentNanos = underWay.remove(came.id());
+                if (sentNanos != null
+                        && came.atNanos() > removedNanos
+                        && Search.holdsItem(came.message(), item)) {
+                    first = new Copy.Merged(came.atNanos(), came, sentNanos, item);
+                }
+            } else if (event instanceof Sent sent
+                    && first != null
+                    && sent.from().equals(node)
+                    && Search.holdsItem(sent.message(), item)) {
+                return Optional.of(first);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,95 @@
+package dev.anachron.trace;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Picks the few events that tell when a new leader was heard after a crash: roles, crashes, a leader's first message, and the
+ * deliveries of its type until all nodes have had one. So a run need not keep all its messages for that.
+ */
+public final class LeaderEvents {
+
+    private final List<TraceEvent> events = new ArrayList<>();
+
+    /** The nodes that have noted a role since they started. */
+    private final Set<NodeId> withRole = new TreeSet<>();
+
+    /** The epoch of each node that leads. */
+    private final Map<NodeId, Long> leading = new LinkedHashMap<>();
+
+    /** The leaders that some node has not heard yet. */
+    private final Map<NodeId, Announcement> announcing = new LinkedHashMap<>();
+
+    private boolean leaderHasCrashed;
+
+    private static final class Announcement {
+        final Set<NodeId> informed = new TreeSet<>();
+        long firstId;
+
+        /** Null until it has sent a message. */
+        @Nullable
+        String type;
+    }
+
+    public void noted(Noted noted) {
+        if (!(noted.fact() instanceof Fact.Role role)) {
+            return;
+        }
+        NodeId node = noted.node();
+        events.add(noted);
+        withRole.add(node);
+        if (!role.leads()) {
+            leading.remove(node);
+            announcing.remove(node);
+            return;
+        }
+        Long before = leading.put(node, role.epoch());
+        if (leaderHasCrashed && (before == null || role.epoch() > before)) {
+            announcing.put(node, new Announcement());
+        }
+    }
+
+    public void crashed(ProcessChanged crash) {
+        events.add(crash);
+        withRole.remove(crash.node());
+        leaderHasCrashed |= leading.remove(crash.node()) != null;
+        announcing.remove(crash.node());
+    }
+
+    public void sent(long atNanos, long id, NodeId from, NodeId to, Message message) {
+        Announcement own = announcing.isEmpty() ? null : announcing.get(from);
+        if (own != null && own.type == null) {
+            own.type = message.type();
+            own.firstId = id;
+            own.informed.add(from);
+            events.add(new Sent(atNanos, id, from, to, message));
+        }
+    }
+
+    public void delivered(long atNanos, long id, NodeId from, NodeId to, Message message) {
+        Announcement own = announcing.isEmpty() ? null : announcing.get(from);
+        if (own != null && id >= own.firstId && message.type().equals(own.type)) {
+            events.add(new Delivered(atNanos, atNanos, id, from, to, message));
+            own.informed.add(to);
+            if (own.informed.containsAll(withRole)) {
+                announcing.remove(from);
+            }
+        }
+    }
+
+    public Events events() {
+        return Events.of(events);
+    }
+}
