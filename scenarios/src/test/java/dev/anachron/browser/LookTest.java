@@ -86,6 +86,20 @@ class LookTest {
     }
 
     @Test
+    void theViewsAreDrawnEvenIfTheBrowserIsNeverIdle(Screen screen) {
+        try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
+            opened.page()
+                    .addInitScript(
+                            "requestIdleCallback = (act, how) => how && setTimeout(act, how.timeout)");
+            opened.page().reload();
+
+            opened.until("document.documentElement.dataset.unrolled === 'true'");
+
+            assertThat(opened.in(1, ".view canvas").count()).isPositive();
+        }
+    }
+
+    @Test
     void aCardShowsItsVariantInPlaceOfTheOthers(Screen screen) {
         try (Opened opened = screen.open(screen.pages().dethroned()).ready()) {
             Locator picture = opened.page().locator(".answer .glance:visible");

@@ -82,7 +82,7 @@ final class Opened implements AutoCloseable {
 
     /** Waits for something to be so; the page's policy forbids to wait within the page. */
     void until(String condition) {
-        for (int turn = 0; turn < 1_000; turn++) {
+        for (int turn = 0; turn < 3_000; turn++) {
             if (Boolean.TRUE.equals(page.evaluate(condition))) {
                 settle();
                 return;

@@ -69,7 +69,10 @@
    * @param {!AbortSignal} signal
    */
   function unroll(paints, stage, signal) {
-    var idle = window.requestIdleCallback || function (act) { setTimeout(act, 20); };
+    var idle = function (act) {
+      // Without a time-out, Chromium on a busy machine may never call back.
+      return window.requestIdleCallback ? requestIdleCallback(act, { timeout: 100 }) : setTimeout(act, 20);
+    };
     var shown = stage.at;
     var next = function () {
       if (signal.aborted) {
