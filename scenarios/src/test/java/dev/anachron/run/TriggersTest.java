@@ -145,6 +145,37 @@ class TriggersTest {
                 .anyMatch(one -> one.ok() && one.invokedNanos() > SimTime.seconds(2));
     }
 
+    @Test
+    void aRepeatedRequestToConnectLeavesTheWatches() {
+        Draft draft = Draft.of("""
+                name: t
+                duration: 1s
+                cluster: { protocol: zab, nodes: 1, settings: { session-timeout: 1s } }
+                network: { fifo: false }
+                clients: [{ name: c, count: 2, workload: { lock-queue: { work: 600ms } } }]
+                faults: [{ at: 0ms, duplicate: { type: Connect, share: 100%, by: 400ms } }]""");
+        assertThat(run(draft, 1).history().operation(1).outcome()).isEqualTo(Outcome.OK);
+    }
+
+    /** The first request reaches n1 when c1 has seen more at n2, and tries n1 again. */
+    @Test
+    void anOldRequestToConnectOpensNoConnection() {
+        Draft draft = Draft.of("""
+                name: t
+                duration: 2s
+                cluster: { protocol: zab, nodes: 3, settings: { session-timeout: 1s, sync-limit: 2s } }
+                network: { fifo: false }
+                clients:
+                  - { name: c1, sees: [n1, n2], workload: lock-queue }
+                  - { name: c2, sees: [n3], workload: { lock-queue: { work: 2s } } }
+                faults:
+                  - { at: 0ms, for: 100ms, delay: { type: Connect, to: n1, by: 850ms } }
+                  - { at: 110ms, partition: [[n1], [n2, n3]] }
+                  - { at: 300ms, partition: [[c1], [n2]] }""");
+        assertThat(Judgement.verdict("single-system-image", run(draft, 1)).status())
+                .isEqualTo(Verdict.Status.VALID);
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void theCoreThatIsPrintedIsTheOneThatIsHealed(long seed) throws Exception {

@@ -66,6 +66,10 @@ public final class SessionClient implements Node {
     private int server;
     private Link link = Link.NONE;
     private long sessions;
+
+    /** Counts up whenever an earlier request to connect no longer says what the client has seen and watches. */
+    private long connections;
+
     private long timeoutNanos;
     private long heardNanos;
     /** The latest state that it has seen. */
@@ -169,7 +173,8 @@ public final class SessionClient implements Node {
     }
 
     private void onConnected(Connected message, Outbox out) {
-        if (link != Link.CONNECTING) {
+        boolean late = message.connection() != 0 && message.connection() != connections;
+        if (link != Link.CONNECTING || late) {
             return;
         }
         boolean first = timeoutNanos == 0;
@@ -235,6 +240,9 @@ public final class SessionClient implements Node {
                 watch -> watch.path().equals(path) && watch.children() == children);
         if (wanted) {
             see(at);
+            if (link == Link.CONNECTING) {
+                connections++;
+            }
             out.note(new Fact.Informed(path, children, null, at));
             recipe.told(path, hands(out));
             askNext(out);
@@ -336,8 +344,11 @@ public final class SessionClient implements Node {
     }
 
     private void connect(Outbox out) {
+        if (link != Link.CONNECTING) {
+            connections++;
+        }
         link = Link.CONNECTING;
-        out.send(server(), new Connect(session(), seen, watches));
+        out.send(server(), new Connect(session(), seen, watches, connections));
         out.waits(settings.id(), connection);
         out.setTimer(RETRY_DUE, settings.retryNanos());
     }

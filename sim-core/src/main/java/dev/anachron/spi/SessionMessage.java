@@ -15,10 +15,16 @@ public sealed interface SessionMessage extends Message {
      *
      * @param seen the last entry whose effects the client has seen; the server must have it
      * @param watches the changes of which it still waits to be told
+     * @param connection the client's number for this connection, from 1, as TCP tells connections apart; 0 for none
      */
-    record Connect(String session, Version seen, List<Watch> watches) implements SessionMessage {
+    record Connect(String session, Version seen, List<Watch> watches, long connection)
+            implements SessionMessage {
         public Connect {
             watches = List.copyOf(watches);
+        }
+
+        public Connect(String session, Version seen, List<Watch> watches) {
+            this(session, seen, watches, 0);
         }
 
         @Override
@@ -42,8 +48,16 @@ public sealed interface SessionMessage extends Message {
         }
     }
 
-    /** Server to client: your session goes on here, and ends when I have not heard you for this long. */
-    record Connected(String session, long timeoutNanos) implements SessionMessage {
+    /**
+     * Server to client: your session goes on here, and ends when I have not heard you for this long.
+     *
+     * @param connection that of the {@link Connect} that it answers; 0 answers any
+     */
+    record Connected(String session, long timeoutNanos, long connection) implements SessionMessage {
+        public Connected(String session, long timeoutNanos) {
+            this(session, timeoutNanos, 0);
+        }
+
         @Override
         public void describe(Description to) {
             to.word("Connected").value(session).word("for").span(timeoutNanos);

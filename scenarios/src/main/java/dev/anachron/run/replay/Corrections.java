@@ -1,14 +1,22 @@
 package dev.anachron.run.replay;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Response;
-import dev.anachron.spi.SessionMessage;
+import dev.anachron.spi.SessionMessage.Connect;
+import dev.anachron.spi.SessionMessage.Connected;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Sent;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the corrections of Anachron that explain why a stored run differs from a new one. */
@@ -25,7 +33,8 @@ final class Corrections {
                         restarts(now, parting),
                         duplicates(now, parting),
                         redirects(now, parting),
-                        lostChanges(now, parting))
+                        lostChanges(now, parting),
+                        lateConnects(now, parting))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -55,12 +64,44 @@ final class Corrections {
         return now.trace()
                 .of(Sent.class)
                 .filter(sent -> sent.atNanos() == parting.get().atNanos()
-                        && sent.message() instanceof SessionMessage.Connect)
+                        && sent.message() instanceof Connect)
                 .limit(1)
                 .map(
                         sent -> sent.from()
                                 + " now notices that the news of a change was lost; in earlier releases a duplicate hid that")
                 .toList();
+    }
+
+    /** A server got a request to connect that was no newer than an earlier one, or a client the answer to such a request. */
+    private static List<String> lateConnects(Run now, Optional<TraceDivergence> parting) {
+        Map<String, Long> latest = new HashMap<>();
+        Set<List<Object>> received = new HashSet<>();
+        for (TraceEvent event : now.trace().events()) {
+            if (parting.isEmpty() || event.atNanos() > parting.get().atNanos()) {
+                break;
+            }
+            if (event instanceof Sent sent && sent.message() instanceof Connect connect) {
+                latest.put(connect.session(), connect.connection());
+            } else if (event instanceof Delivered got
+                    && (got.message() instanceof Connect connect
+                                    && (!received.add(List.of(got.to(), connect))
+                                            || isOld(
+                                                    connect.session(),
+                                                    connect.connection(),
+                                                    latest))
+                            || got.message() instanceof Connected answer
+                                    && isOld(answer.session(), answer.connection(), latest))) {
+                return List.of(
+                        "a late request to connect, as between " + got.from() + " and "
+                                + got.to() + " at " + SimTime.moment(got.atNanos())
+                                + ", no longer replaces a newer connection; in earlier releases it could lose watches or show an older state");
+            }
+        }
+        return List.of();
+    }
+
+    private static boolean isOld(String session, long connection, Map<String, Long> latest) {
+        return connection != 0 && connection < latest.getOrDefault(session, 0L);
     }
 
     private static List<String> redirects(Run now, Optional<TraceDivergence> parting) {

@@ -55,13 +55,19 @@ final class Sessions {
 
     private static final class Connection {
         final String session;
+        final long number;
         final List<Watch> watches;
         /** How many changes the client was told of. */
         long told;
 
-        Connection(String session, List<Watch> watches) {
-            this.session = session;
-            this.watches = new ArrayList<>(watches);
+        Connection(Connect connect) {
+            this.session = connect.session();
+            this.number = connect.connection();
+            this.watches = new ArrayList<>(connect.watches());
+        }
+
+        boolean follows(Connection other) {
+            return number > other.number || !session.equals(other.session);
         }
     }
 
@@ -106,9 +112,12 @@ final class Sessions {
             peer.reasons.refusesExpired(client, out);
             out.send(client, new Expired(session));
         } else {
-            Connection connection = new Connection(session, connect.watches());
-            connections.put(client, connection);
-            out.send(client, new Connected(session, timeoutNanos));
+            // A late or repeated request must not take away the watches that were set since.
+            Connection connection = connections.merge(
+                    client,
+                    new Connection(connect),
+                    (open, asked) -> asked.follows(open) ? asked : open);
+            out.send(client, new Connected(session, timeoutNanos, connect.connection()));
             tellChanges(client, connection, out);
         }
     }
