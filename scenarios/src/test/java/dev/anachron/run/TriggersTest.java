@@ -157,6 +157,21 @@ class TriggersTest {
         assertThat(run(draft, 1).history().operation(1).outcome()).isEqualTo(Outcome.OK);
     }
 
+    /** The first node is created late, through n1, when c1 has looked for it at n2 and asks for another. */
+    @Test
+    void aClientDoesNotWaitForANodeThatItHadGivenUp() {
+        Draft draft = Draft.of("""
+                name: t
+                duration: 3s
+                cluster: { protocol: zab, nodes: 3, settings: { session-timeout: 1s } }
+                network: { fifo: false }
+                clients: [{ name: c1, sees: [n1, n2], workload: lock-queue }]
+                faults:
+                  - { when: { sent: Connected }, for: 1500ms, hold: { type: Forward, to: n3 } }
+                  - { when: { sent: Connected, after: 5ms }, partition: [[c1], [n1]] }""");
+        assertThat(run(draft, 1).history().operation(0).outcome()).isEqualTo(Outcome.OK);
+    }
+
     /** The first request reaches n1 when c1 has seen more at n2, and tries n1 again. */
     @Test
     void anOldRequestToConnectOpensNoConnection() {

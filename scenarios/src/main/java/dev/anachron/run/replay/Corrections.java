@@ -1,8 +1,11 @@
 package dev.anachron.run.replay;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.ZnodeRequest;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Outcome;
+import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.SessionMessage.Connect;
 import dev.anachron.spi.SessionMessage.Connected;
@@ -34,7 +37,8 @@ final class Corrections {
                         duplicates(now, parting),
                         redirects(now, parting),
                         lostChanges(now, parting),
-                        lateConnects(now, parting))
+                        lateConnects(now, parting),
+                        secondNodes(now, parting))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -98,6 +102,30 @@ final class Corrections {
             }
         }
         return List.of();
+    }
+
+    /** A client deletes a node while it still waits for the lock. */
+    private static List<String> secondNodes(Run now, Optional<TraceDivergence> parting) {
+        if (parting.isEmpty()) {
+            return List.of();
+        }
+        long atNanos = parting.get().atNanos();
+        return now.trace()
+                .of(Sent.class)
+                .filter(sent -> sent.atNanos() == atNanos
+                        && sent.message() instanceof Request request
+                        && request.command() instanceof ZnodeRequest asked
+                        && asked.verb() == ZnodeRequest.Verb.DELETE)
+                .filter(sent -> now.history().operations().stream()
+                        .anyMatch(one -> one.client().equals(sent.from())
+                                && one.command() instanceof Command.Acquire
+                                && one.invokedNanos() < atNanos
+                                && !(one.ok() && one.returnedNanos() <= atNanos)))
+                .limit(1)
+                .map(
+                        sent -> sent.from()
+                                + " now deletes a second node of its own; in earlier releases it waited for that node")
+                .toList();
     }
 
     private static boolean isOld(String session, long connection, Map<String, Long> latest) {

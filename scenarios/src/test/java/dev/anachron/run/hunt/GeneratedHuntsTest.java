@@ -26,7 +26,7 @@ class GeneratedHuntsTest {
         Subject subject = new Subject(draft, Scope.OPEN);
         RandomStream random = RandomStream.root(number);
         for (int i = 0; i < 5; i++) {
-            Draft experiment = new Havoc(
+            Draft experiment = new FaultSampler(
                             Stage.draw(subject, random), subject.calibration.vocabulary, random)
                     .fresh()
                     .draft(subject);

@@ -20,6 +20,7 @@ import dev.anachron.workload.WorkloadKind;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -184,14 +185,32 @@ public final class LowestNode implements Recipe {
         return parent + "/" + name;
     }
 
+    private static boolean isOwn(String name, Hands hands) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('-'))).equals(hands.client());
+    }
+
+    private boolean leavesNodes() {
+        return bugs.contains(Bug.CREATE_AGAIN) || bugs.contains(Bug.FORGET_RELEASE);
+    }
+
     private void listed(List<String> names, Hands hands) {
         List<String> byNumber =
                 names.stream().sorted(Comparator.comparingLong(Znodes::number)).toList();
         if (own.isEmpty()) {
             own = byNumber.stream()
-                    .filter(name -> name.startsWith(hands.client() + "-"))
+                    .filter(name -> isOwn(name, hands))
                     .findFirst()
                     .orElse("");
+        }
+        // A request that was given up may have created a node after all, for which its owner would
+        // wait for ever.
+        Optional<String> second = byNumber.stream()
+                .filter(name -> isOwn(name, hands) && !name.equals(own))
+                .findFirst();
+        if (second.isPresent() && !leavesNodes()) {
+            hands.ask(Verb.DELETE, path(second.get()), false);
+            list(hands);
+            return;
         }
         int place = byNumber.indexOf(own);
         if (place < 0) {
