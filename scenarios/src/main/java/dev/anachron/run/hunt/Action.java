@@ -11,10 +11,10 @@ import dev.anachron.load.yaml.Trees;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One fault of a {@link Motif}. Its kind, form and role stay the same each time; nodes and lengths are drawn again. */
+/** One fault of a {@link FaultPattern}. Its kind, form and role stay the same each time; nodes and lengths are drawn again. */
 final class Action {
 
-    private static final Trees TREES = Havoc.TREES;
+    private static final Trees TREES = FaultSampler.TREES;
 
     /** The least common multiple of 1 to 8, so that its remainders are even and mostly independent. */
     private static final int FORMS = 840;
@@ -47,15 +47,15 @@ final class Action {
         CLIENT
     }
 
-    Action(Havoc havoc, boolean triggered, @Nullable Tree until) {
-        this.stage = havoc.stage();
-        this.random = havoc.random();
+    Action(FaultSampler sampler, boolean triggered, @Nullable Tree until) {
+        this.stage = sampler.stage();
+        this.random = sampler.random();
         // A restart right after an event shows whether the node has saved what it did.
         boolean restarts = triggered
                 && stage.disruptions().contains(Disruption.RESTART)
                 && random.chance(0.12);
         this.kind = restarts ? Disruption.RESTART : random.pick(stage.disruptions());
-        boolean leads = havoc.vocabulary().cues().contains(Cue.ELECTION);
+        boolean leads = sampler.vocabulary().cues().contains(Cue.ELECTION);
         boolean ofFollower = kind == Disruption.TIMEOUT || kind == Disruption.TRANSFER;
         boolean ofAnyParty =
                 kind == Disruption.PAUSE || kind == Disruption.PARTITION || kind.isOfMessages();
@@ -71,12 +71,12 @@ final class Action {
             this.victim = random.chance(0.6) ? Victim.FIRST : Victim.SECOND;
         }
         this.form = random.nextInt(FORMS);
-        List<String> types = havoc.vocabulary().types();
+        List<String> types = sampler.vocabulary().types();
         this.bothWays = kind.isOfMessages() && random.chance(0.3);
         this.type = !bothWays && !types.isEmpty() && random.chance(0.4) ? random.pick(types) : null;
         this.scaleNanos = (bothWays && random.chance(0.6)
-                        ? 2 * stage.tempo().timeoutNanos()
-                        : stage.tempo().scaleNanos(random))
+                        ? 2 * stage.scales().timeoutNanos()
+                        : stage.scales().scaleNanos(random))
                 * (until == null ? 1 : 2);
         this.until = kind.lasts() ? until : null;
     }
@@ -99,7 +99,7 @@ final class Action {
         }
         // The target is heard for a little longer than it hears, so that answers to it are caught.
         long laterNanos = Times.moment(
-                random.between(0, 2 * stage.tempo().gapNanos()), stage.tempo().latencyNanos());
+                random.between(0, 2 * stage.scales().gapNanos()), stage.scales().latencyNanos());
         Tree outgoing = between(messages, target, "all");
         return List.of(
                 strike(atNanos, event, afterNanos, between(messages, "all", target)),
@@ -170,7 +170,7 @@ final class Action {
                                         ? spread()
                                         : Times.length(
                                                 form % 5 == 2
-                                                        ? stage.tempo().scaleNanos(random)
+                                                        ? stage.scales().scaleNanos(random)
                                                         : random.between(
                                                                 scaleNanos / 3, scaleNanos))));
             case DUPLICATE ->
@@ -197,7 +197,7 @@ final class Action {
                 "uniform",
                 "1us.."
                         + Times.length(
-                                Math.max(2 * SimTime.MICRO, stage.tempo().scaleNanos(random))));
+                                Math.max(2 * SimTime.MICRO, stage.scales().scaleNanos(random))));
     }
 
     private @Nullable Object partition(String target, List<String> two, List<String> nodes) {
@@ -237,7 +237,7 @@ final class Action {
                         "on",
                         target,
                         "jump",
-                        sign + Times.length(stage.tempo().scaleNanos(random)));
+                        sign + Times.length(stage.scales().scaleNanos(random)));
     }
 
     private Tree membership(String target, List<String> two, List<String> nodes) {

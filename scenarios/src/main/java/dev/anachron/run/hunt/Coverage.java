@@ -82,7 +82,9 @@ final class Coverage {
     /** Getting there again takes time, too. */
     private static double cost(Visit visit) {
         return visit.runs
-                * (4 + (double) visit.atNanos / visit.experiment.stage().tempo().gapNanos());
+                * (4
+                        + (double) visit.atNanos
+                                / visit.experiment.stage().scales().gapNanos());
     }
 
     Set<Long> states() {

@@ -39,10 +39,10 @@ record Experiment(Stage stage, long seed, List<Strike> faults, long endNanos) {
     /** The scenario. It is long enough for faults that strike late, and for the quiet time after them. */
     Draft draft(Subject subject) {
         Draft draft = stage.draft()
-                .with("seed", Havoc.TREES.of(seed))
+                .with("seed", FaultSampler.TREES.of(seed))
                 .with(
                         "duration",
-                        Havoc.TREES.of(Draft.duration(
+                        FaultSampler.TREES.of(Draft.duration(
                                 endNanos + 3 * subject.quietNanos() + SimTime.seconds(3))));
         if (stage.finalReads()) {
             Set<String> keys = subject.calibration.commands().stream()
@@ -61,6 +61,6 @@ record Experiment(Stage stage, long seed, List<Strike> faults, long endNanos) {
                 ? draft
                 : draft.with(
                         "faults",
-                        Havoc.TREES.of(faults.stream().map(Strike::tree).toList()));
+                        FaultSampler.TREES.of(faults.stream().map(Strike::tree).toList()));
     }
 }

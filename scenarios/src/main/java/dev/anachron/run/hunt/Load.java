@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 /** Chooses the clients of an experiment. Their workloads and levels stay; how often and whom they ask changes. */
 final class Load {
 
-    private static final Trees TREES = Havoc.TREES;
+    private static final Trees TREES = FaultSampler.TREES;
 
     /** Two that contend, and one that looks on. */
     private static final int CLIENTS = 3;
@@ -106,16 +106,18 @@ final class Load {
                 && kind.factory().apply(client.workloadSettings(), 1).needsSessions();
     }
 
-    /** The scenario with clients that are as quick as the tempo. */
-    static Draft drawn(Draft frame, Setup calm, Subject subject, Tempo tempo, RandomStream random) {
+    /** The scenario with clients that are as quick as the time scales. */
+    static Draft drawn(
+            Draft frame, Setup calm, Subject subject, TimeScales scales, RandomStream random) {
         int count = frame.size("clients");
         if (subject.scope.keeps(Scope.Part.LOAD) || count != calm.clients().size() || count == 0) {
             return frame;
         }
         long gapNanos = Math.max(
-                3 * tempo.latencyNanos(), tempo.gapNanos() * random.pick(List.of(5, 15, 40)) / 10);
+                3 * scales.latencyNanos(),
+                scales.gapNanos() * random.pick(List.of(5, 15, 40)) / 10);
         long retryNanos = Times.rounded(Math.max(
-                12 * tempo.latencyNanos(),
+                12 * scales.latencyNanos(),
                 subject.longestTimeoutNanos() * random.pick(List.of(1, 3, 10)) / 10));
         String reads = random.pick(List.of("20%", "50%", "50%", "80%"));
         boolean oneKey = random.chance(0.7)
@@ -128,7 +130,7 @@ final class Load {
             if (plan.workload() != null && !hasSession(plan)) {
                 // One that gives up soon piles operations up at a node that cannot commit them.
                 boolean impatient = i > 0 && random.chance(0.15);
-                long hastyNanos = Times.rounded(8 * tempo.latencyNanos());
+                long hastyNanos = Times.rounded(8 * scales.latencyNanos());
                 client = impatient
                         ? paced(
                                 client,

@@ -62,12 +62,14 @@ final class Search {
         Coverage.Visit rare =
                 tried.runs() >= FRESH_RUNS && random.chance(0.5) ? coverage.rare(random) : null;
         if (rare == null) {
-            return new Havoc(Stage.draw(subject, random), coverage.vocabulary, random).fresh();
+            return new FaultSampler(Stage.draw(subject, random), coverage.vocabulary, random)
+                    .fresh();
         }
-        Havoc havoc = new Havoc(rare.experiment.stage(), coverage.vocabulary, random);
+        FaultSampler sampler =
+                new FaultSampler(rare.experiment.stage(), coverage.vocabulary, random);
         return random.chance(0.4)
-                ? havoc.reseeded(rare.experiment, rare.atNanos)
-                : havoc.continued(rare.experiment, rare.atNanos);
+                ? sampler.reseeded(rare.experiment, rare.atNanos)
+                : sampler.continued(rare.experiment, rare.atNanos);
     }
 
     /** Runs an experiment; returns its sighting if it has a new symptom. */

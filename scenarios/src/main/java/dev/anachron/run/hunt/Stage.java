@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 record Stage(
         Draft draft,
         Setup calm,
-        Tempo tempo,
+        TimeScales scales,
         List<Disruption> disruptions,
         List<String> traitors,
         boolean finalReads) {
@@ -36,15 +36,15 @@ record Stage(
         for (Map.Entry<String, List<String>> setting : subject.varied.entrySet()) {
             draft = draft.with(
                     "cluster.settings." + setting.getKey(),
-                    Havoc.TREES.of(random.pick(setting.getValue())));
+                    FaultSampler.TREES.of(random.pick(setting.getValue())));
         }
         Setup calm = subject.varied.isEmpty() ? size.setup() : draft.setup().orElse(size.setup());
         Demands.Row row = row(subject, calm, random);
-        Tempo tempo = Tempo.draw(subject, random);
+        TimeScales scales = TimeScales.draw(subject, random);
         if (!subject.scope.keeps(Scope.Part.LATENCY)
                 && row.tolerated().contains(FailureMode.DELAY)) {
             draft = draft.with(
-                    "network.latency", tempo.latency(subject.timeoutsNanos.get(0), random));
+                    "network.latency", scales.latency(subject.timeoutsNanos.get(0), random));
         }
         // Kinds that the user names are equally important.
         List<Disruption> disruptions = subject.disruptions.stream()
@@ -60,9 +60,9 @@ record Stage(
                 .toList();
         List<String> nodes = Parties.names(calm.cluster().nodes());
         return new Stage(
-                Load.drawn(draft, calm, subject, tempo, random),
+                Load.drawn(draft, calm, subject, scales, random),
                 calm,
-                tempo,
+                scales,
                 disruptions,
                 (random.chance(0.5) ? nodes : random.shuffled(nodes)).subList(0, row.traitors()),
                 row.promises().stream().anyMatch(Demands::needsFinalReads));

@@ -268,8 +268,8 @@ final class Subject {
                         + "' has no list of choices; expected its values, as in --vary " + name
                         + "=A,B");
             }
-            choices.forEach(
-                    choice -> read(draft.with("cluster.settings." + name, Havoc.TREES.of(choice))));
+            choices.forEach(choice ->
+                    read(draft.with("cluster.settings." + name, FaultSampler.TREES.of(choice))));
             values.put(name, choices);
         });
         return values;

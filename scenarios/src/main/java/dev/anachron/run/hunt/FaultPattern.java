@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One to three faults that strike together, again and again: at random moments, or at a certain kind of event. */
-final class Motif {
+final class FaultPattern {
 
-    private static final Trees TREES = Havoc.TREES;
+    private static final Trees TREES = FaultSampler.TREES;
 
     private final Stage stage;
     private final Vocabulary vocabulary;
@@ -28,17 +28,17 @@ final class Motif {
 
     private final List<Action> actions = new ArrayList<>();
 
-    Motif(Havoc havoc) {
-        this.stage = havoc.stage();
-        this.vocabulary = havoc.vocabulary();
-        this.random = havoc.random();
+    FaultPattern(FaultSampler sampler) {
+        this.stage = sampler.stage();
+        this.vocabulary = sampler.vocabulary();
+        this.random = sampler.random();
         this.event = random.chance(0.6) ? event() : null;
         this.each = event != null && random.chance(0.5);
         this.afterNanos = random.pick(List.of(
-                0L, 0L, 0L, 3 * stage.tempo().latencyNanos(), stage.tempo().gapNanos()));
+                0L, 0L, 0L, 3 * stage.scales().latencyNanos(), stage.scales().gapNanos()));
         int count = random.pick(List.of(1, 1, 1, 2, 2, 3));
         for (int i = 0; i < count; i++) {
-            actions.add(new Action(havoc, event != null, random.chance(0.2) ? event() : null));
+            actions.add(new Action(sampler, event != null, random.chance(0.2) ? event() : null));
         }
     }
 
@@ -60,7 +60,7 @@ final class Motif {
         for (int i = 1; i <= times; i++) {
             long atNanos = Times.moment(
                     each || i == 1 ? firstNanos : fromNanos + random.between(0, spanNanos),
-                    stage.tempo().latencyNanos());
+                    stage.scales().latencyNanos());
             Tree.Mapping when =
                     event != null && each && i > 1 ? event.with(TREES.entry("nth", i)) : event;
             long laterNanos = random.between(0, afterNanos);

@@ -12,9 +12,9 @@ import java.util.List;
  * @param latencyNanos the usual latency of a message
  * @param gapNanos the usual time from one fault to the next
  */
-record Tempo(long timeoutNanos, long latencyNanos, long gapNanos) {
+record TimeScales(long timeoutNanos, long latencyNanos, long gapNanos) {
 
-    static Tempo draw(Subject subject, RandomStream random) {
+    static TimeScales draw(Subject subject, RandomStream random) {
         long longest = subject.longestTimeoutNanos();
         long timeout = random.chance(0.8) ? longest : random.pick(subject.timeoutsNanos);
         // A much shorter timer would make the experiment dense with faults and operations.
@@ -25,7 +25,7 @@ record Tempo(long timeoutNanos, long latencyNanos, long gapNanos) {
         long latency =
                 Times.rounded(Math.min(shortest / 5, timeout / random.pick(List.of(100, 50, 25))));
         long gap = random.pick(List.of(5 * latency, timeout / 4, timeout / 2, timeout));
-        return new Tempo(timeout, latency, Math.max(gap, 3 * latency));
+        return new TimeScales(timeout, latency, Math.max(gap, 3 * latency));
     }
 
     /** A scale for the lengths of faults: from less than a round trip to several time-outs. */
@@ -44,15 +44,15 @@ record Tempo(long timeoutNanos, long latencyNanos, long gapNanos) {
         long nanos = Math.min(latencyNanos, belowNanos / 5);
         return switch (random.nextInt(3)) {
             case 0 ->
-                Havoc.TREES.map(
+                FaultSampler.TREES.map(
                         "uniform", Times.length(nanos / 2) + ".." + Times.length(nanos * 3 / 2));
             case 1 ->
-                Havoc.TREES.map(
+                FaultSampler.TREES.map(
                         "uniform", Times.length(nanos / 10) + ".." + Times.length(nanos * 2));
             default ->
-                Havoc.TREES.map(
+                FaultSampler.TREES.map(
                         "lognormal",
-                        Havoc.TREES.map(
+                        FaultSampler.TREES.map(
                                 "median", Times.length(nanos / 2), "p99", Times.length(nanos * 8)));
         };
     }

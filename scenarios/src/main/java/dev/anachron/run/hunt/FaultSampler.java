@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Draws the faults of experiments. An experiment has few {@link Motif}s and repeats them, since a mistake that needs the same
+ * Draws the faults of experiments. An experiment has few {@link FaultPattern}s and repeats them, since a mistake that needs the same
  * coincidence twice hardly shows among faults of all kinds (Groce and others, "Swarm Testing", ISSTA 2012).
  */
-record Havoc(Stage stage, Vocabulary vocabulary, RandomStream random) {
+record FaultSampler(Stage stage, Vocabulary vocabulary, RandomStream random) {
 
     static final Trees TREES = new Trees(Place.option("the hunt"));
 
@@ -23,13 +23,13 @@ record Havoc(Stage stage, Vocabulary vocabulary, RandomStream random) {
 
     /** An experiment that has nothing in common with earlier ones. */
     Experiment fresh() {
-        Tempo tempo = stage.tempo();
-        long fromNanos = random.chance(0.5) ? 0 : random.between(0, 2 * tempo.timeoutNanos());
+        TimeScales scales = stage.scales();
+        long fromNanos = random.chance(0.5) ? 0 : random.between(0, 2 * scales.timeoutNanos());
         return drawn(
                 random.between(1, 999_999),
                 List.of(),
                 fromNanos,
-                Math.max(2 * tempo.timeoutNanos(), tempo.gapNanos() * random.between(6, 24)));
+                Math.max(2 * scales.timeoutNanos(), scales.gapNanos() * random.between(6, 24)));
     }
 
     /** An experiment that is the same as another one up to a moment, and has other faults from then on. */
@@ -40,8 +40,8 @@ record Havoc(Stage stage, Vocabulary vocabulary, RandomStream random) {
         return drawn(
                 parent.seed(),
                 before,
-                fromNanos + stage.tempo().latencyNanos(),
-                stage.tempo().gapNanos() * random.between(2, 10));
+                fromNanos + stage.scales().latencyNanos(),
+                stage.scales().gapNanos() * random.between(2, 10));
     }
 
     /** An experiment with the faults of another one up to a moment, and other chances. Triggers find similar moments in it. */
@@ -54,18 +54,19 @@ record Havoc(Stage stage, Vocabulary vocabulary, RandomStream random) {
     private Experiment drawn(
             long seed, List<Experiment.Strike> before, long fromNanos, long spanNanos) {
         List<Experiment.Strike> faults = new ArrayList<>(before);
-        long gaps = Math.max(1, spanNanos / stage.tempo().gapNanos());
-        int motifs = stage.disruptions().isEmpty() ? 0 : random.pick(List.of(1, 2, 2, 3, 3, 4, 5));
-        for (int i = 0; i < motifs; i++) {
-            int times = (int) random.between(1, Math.max(2, Math.min(20, 3 * gaps / motifs)));
-            faults.addAll(new Motif(this).strikes(fromNanos, spanNanos, times));
+        long gaps = Math.max(1, spanNanos / stage.scales().gapNanos());
+        int patterns =
+                stage.disruptions().isEmpty() ? 0 : random.pick(List.of(1, 2, 2, 3, 3, 4, 5));
+        for (int i = 0; i < patterns; i++) {
+            int times = (int) random.between(1, Math.max(2, Math.min(20, 3 * gaps / patterns)));
+            faults.addAll(new FaultPattern(this).strikes(fromNanos, spanNanos, times));
         }
         if (before.isEmpty()) {
             faults.addAll(0, background(fromNanos, spanNanos));
         }
         limit(faults, Disruption.DUPLICATE);
         limit(faults, Disruption.BYZANTINE);
-        long endNanos = Times.moment(fromNanos + spanNanos, stage.tempo().latencyNanos());
+        long endNanos = Times.moment(fromNanos + spanNanos, stage.scales().latencyNanos());
         if (!stage.finalReads() && random.chance(0.3)) {
             faults.addAll(forGood(fromNanos + spanNanos / 2, endNanos));
         }
@@ -74,8 +75,8 @@ record Havoc(Stage stage, Vocabulary vocabulary, RandomStream random) {
 
     /** Mild faults of all links that last as long as the others strike, so that they coincide with each of them. */
     private List<Experiment.Strike> background(long fromNanos, long spanNanos) {
-        Tempo tempo = stage.tempo();
-        long atNanos = Times.moment(fromNanos, tempo.latencyNanos());
+        TimeScales scales = stage.scales();
+        long atNanos = Times.moment(fromNanos, scales.latencyNanos());
         List<Experiment.Strike> strikes = new ArrayList<>();
         for (Disruption kind : List.of(Disruption.LOSS, Disruption.DUPLICATE, Disruption.REORDER)) {
             if (stage.disruptions().contains(kind) && random.chance(0.2)) {
@@ -84,8 +85,8 @@ record Havoc(Stage stage, Vocabulary vocabulary, RandomStream random) {
                                 ? List.of("30%", "80%")
                                 : List.of("10%", "30%"));
                 String by = switch (kind) {
-                    case DUPLICATE -> Times.length(tempo.latencyNanos());
-                    case REORDER -> "0ms.." + Times.length(tempo.scaleNanos(random));
+                    case DUPLICATE -> Times.length(scales.latencyNanos());
+                    case REORDER -> "0ms.." + Times.length(scales.scaleNanos(random));
                     default -> null;
                 };
                 strikes.add(new Experiment.Strike(
@@ -127,7 +128,7 @@ record Havoc(Stage stage, Vocabulary vocabulary, RandomStream random) {
         for (String victim : victims) {
             long atNanos = Times.moment(
                     random.between(Math.min(fromNanos, untilNanos), untilNanos),
-                    stage.tempo().latencyNanos());
+                    stage.scales().latencyNanos());
             Disruption way = partial && random.chance(0.6) && ways.contains(Disruption.PARTITION)
                     ? Disruption.PARTITION
                     : random.pick(ways);
