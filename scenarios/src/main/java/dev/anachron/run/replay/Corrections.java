@@ -86,15 +86,7 @@ final class Corrections {
             }
             if (event instanceof Sent sent && sent.message() instanceof Connect connect) {
                 latest.put(connect.session(), connect.connection());
-            } else if (event instanceof Delivered got
-                    && (got.message() instanceof Connect connect
-                                    && (!received.add(List.of(got.to(), connect))
-                                            || isOld(
-                                                    connect.session(),
-                                                    connect.connection(),
-                                                    latest))
-                            || got.message() instanceof Connected answer
-                                    && isOld(answer.session(), answer.connection(), latest))) {
+            } else if (event instanceof Delivered got && isLate(got, latest, received)) {
                 return List.of(
                         "a late request to connect, as between " + got.from() + " and "
                                 + got.to() + " at " + SimTime.moment(got.atNanos())
@@ -126,6 +118,16 @@ final class Corrections {
                         sent -> sent.from()
                                 + " now deletes a second node of its own; in earlier releases it waited for that node")
                 .toList();
+    }
+
+    private static boolean isLate(
+            Delivered got, Map<String, Long> latest, Set<List<Object>> received) {
+        if (got.message() instanceof Connect connect) {
+            return !received.add(List.of(got.to(), connect))
+                    || isOld(connect.session(), connect.connection(), latest);
+        }
+        return got.message() instanceof Connected answer
+                && isOld(answer.session(), answer.connection(), latest);
     }
 
     private static boolean isOld(String session, long connection, Map<String, Long> latest) {
