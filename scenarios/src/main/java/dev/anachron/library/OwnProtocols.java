@@ -152,9 +152,26 @@ public final class OwnProtocols implements AutoCloseable {
             loader.setDefaultAssertionStatus(true);
         }
         classes = loader;
-        for (Map.Entry<Path, Path> one : found.entrySet()) {
-            add(one.getKey(), one.getValue());
+        Map<Path, Path> left = new LinkedHashMap<>(found);
+        List<String> names = new ArrayList<>(List.of("dev.anachron."));
+        for (Path place = next(left, names); place != null; place = next(left, names)) {
+            names.addAll(add(place, Objects.requireNonNull(left.remove(place))));
         }
+        // What is left are the libraries of those protocols. Without any protocol, the first gets
+        // the error.
+        if (!left.isEmpty() && left.size() == found.size()) {
+            Map.Entry<Path, Path> first = left.entrySet().iterator().next();
+            add(first.getKey(), first.getValue());
+        }
+    }
+
+    /** The first place that may hold a protocol, since it refers to one of these names; null if there is none. */
+    private static @Nullable Path next(Map<Path, Path> places, List<String> names) {
+        return places.entrySet().stream()
+                .filter(one -> !LibraryJar.isUnrelated(one.getValue(), names))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(null);
     }
 
     private static ProgramProtocol protocolOf(Path place, Program program)
@@ -208,13 +225,17 @@ public final class OwnProtocols implements AutoCloseable {
         }
     }
 
-    private void add(Path place, Path found) throws UnusableProtocolException {
+    /** Adds the protocols of a place, and returns the names of all its types that other protocols may extend. */
+    private List<String> add(Path place, Path found) throws UnusableProtocolException {
         int before = added.size();
+        List<String> types = new ArrayList<>();
         for (String name : classNames(place, found)) {
             Class<?> type = load(place, name);
-            if (Protocol.class.isAssignableFrom(type)
-                    && !Modifier.isAbstract(type.getModifiers())) {
-                add(place, type);
+            if (Protocol.class.isAssignableFrom(type)) {
+                types.add(name);
+                if (!Modifier.isAbstract(type.getModifiers())) {
+                    add(place, type);
+                }
             }
         }
         if (added.size() == before) {
@@ -227,6 +248,7 @@ public final class OwnProtocols implements AutoCloseable {
                             : "no class in it implements " + Protocol.class.getName()
                                     + " and has a constructor without parameters");
         }
+        return types;
     }
 
     /** The source file of a protocol; null if there is none. */
