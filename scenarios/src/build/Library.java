@@ -20,7 +20,7 @@ import java.util.zip.ZipOutputStream;
  * anachron.jar. The build runs this source file as it is.
  */
 class Library {
-    private static final List<String> PACKAGES = List.of("dev/anachron/base", "dev/anachron/spi", "dev/anachron/lab");
+    private static final List<String> PACKAGES = List.of("dev/anachron/base", "dev/anachron/spi", "dev/anachron/lab", "dev/anachron/host");
     private static final List<Path> ROOTS = List.of(Path.of("../sim-core/src/main/java"), Path.of("src/main/java"));
 
     /** The arguments: anachron.jar, the jar with the annotations for nullness, and the time of all entries. */

@@ -29,6 +29,7 @@ public record NodeException(
             "org.opentest4j.",
             "dev.anachron.base.",
             "dev.anachron.spi.",
+            "dev.anachron.host.",
             "dev.anachron.engine.");
 
     public static NodeException of(long atNanos, NodeId node, String doing, Throwable thrown) {

@@ -1,0 +1,195 @@
+package dev.anachron.host;
+
+import dev.anachron.base.Described;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.ByteBuffer;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes objects of a library by their fields, for traces and hashes. The text is the same in every process: fields, sets and
+ * maps are sorted, and no {@code toString} of the library is called. Null fields are left out.
+ */
+public final class FieldText {
+    /** Simple names of classes, and all fields. */
+    public static final FieldText PLAIN = new FieldText(name -> name, Set.of());
+
+    /** Deeper objects are only named, which also ends cycles. */
+    private static final int DEPTH = 4;
+
+    private static final int ITEMS = 8;
+
+    private final UnaryOperator<String> typeNames;
+    private final Set<String> omitted;
+
+    private final ClassValue<List<Field>> fields = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            return Stream.<Class<?>>iterate(type, one -> !isOfJava(one), Class::getSuperclass)
+                    .flatMap(one -> Stream.of(one.getDeclaredFields()))
+                    .filter(field -> !field.isSynthetic()
+                            && !Modifier.isStatic(field.getModifiers())
+                            && !Modifier.isTransient(field.getModifiers())
+                            && !omitted.contains(field.getName())
+                            && field.trySetAccessible())
+                    .sorted(Comparator.comparing(Field::getName))
+                    .toList();
+        }
+    };
+
+    private FieldText(UnaryOperator<String> typeNames, Set<String> omitted) {
+        this.typeNames = typeNames;
+        this.omitted = omitted;
+    }
+
+    /** Changes the simple names of classes. The results are the types of messages that faults name. */
+    public FieldText naming(UnaryOperator<String> names) {
+        return new FieldText(names, omitted);
+    }
+
+    /** Leaves out the fields with these names. */
+    public FieldText without(String... names) {
+        return new FieldText(typeNames, Set.copyOf(List.of(names)));
+    }
+
+    Foreign foreign(Object object) {
+        return new Foreign(
+                type(object), hasOwnFields(object) ? fields(object, 1) : text(object, 1), object);
+    }
+
+    /** The object with its type, such as {@code Vote{granted=true term=3}}. */
+    public String of(@Nullable Object object) {
+        return text(object, 0);
+    }
+
+    private static boolean isOfJava(Class<?> type) {
+        return type.getClassLoader() == null
+                || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
+    }
+
+    private static boolean hasOwnFields(Object object) {
+        return !isOfJava(object.getClass())
+                && !object.getClass().isArray()
+                && !(object instanceof Described
+                        || object instanceof Enum<?>
+                        || object instanceof Collection<?>
+                        || object instanceof Map<?, ?>);
+    }
+
+    private String type(Object object) {
+        Class<?> type = object.getClass();
+        return type.isSynthetic() || type.isAnonymousClass()
+                ? "Object"
+                : typeNames.apply(type.getSimpleName());
+    }
+
+    private String text(@Nullable Object object, int depth) {
+        if (object == null) {
+            return "null";
+        } else if (object instanceof Described described) {
+            return described.text();
+        } else if (object instanceof Enum<?> constant) {
+            return constant.name();
+        } else if (depth > DEPTH) {
+            return "…";
+        } else if (hasOwnFields(object)) {
+            return type(object) + "{" + fields(object, depth + 1) + "}";
+        } else if (object instanceof Set<?> set) {
+            return list(set.stream().map(item -> text(item, depth + 1)).sorted(), set.size());
+        } else if (object instanceof Collection<?> items) {
+            return list(items.stream().map(item -> text(item, depth + 1)), items.size());
+        } else if (object instanceof Map<?, ?> map) {
+            return list(
+                    map.entrySet().stream()
+                            .map(entry -> text(entry.getKey(), depth + 1) + "="
+                                    + text(entry.getValue(), depth + 1))
+                            .sorted(),
+                    map.size());
+        } else if (object instanceof byte[] bytes) {
+            return checksum(ByteBuffer.wrap(bytes));
+        } else if (object.getClass().isArray()) {
+            int length = Array.getLength(object);
+            return list(
+                    IntStream.range(0, length).mapToObj(i -> text(Array.get(object, i), depth + 1)),
+                    length);
+        } else if (object instanceof Optional<?> optional) {
+            return text(optional.orElse(null), depth);
+        }
+        return plain(object);
+    }
+
+    private String plain(Object object) {
+        if (object instanceof ByteBuffer buffer) {
+            return checksum(buffer.duplicate());
+        } else if (object instanceof Double || object instanceof Float) {
+            // The digits of Double.toString changed with Java 19.
+            double number = ((Number) object).doubleValue();
+            return Double.isFinite(number)
+                    ? new BigDecimal(number)
+                            .round(MathContext.DECIMAL64)
+                            .stripTrailingZeros()
+                            .toPlainString()
+                    : object.toString();
+        } else if (object instanceof OptionalInt optional) {
+            return optional.isPresent() ? Integer.toString(optional.getAsInt()) : "null";
+        } else if (object instanceof OptionalLong optional) {
+            return optional.isPresent() ? Long.toString(optional.getAsLong()) : "null";
+        }
+        boolean isValue = object instanceof CharSequence
+                || object instanceof Number
+                || object instanceof Boolean
+                || object instanceof Character
+                || object instanceof UUID
+                || object instanceof TemporalAccessor
+                || object instanceof TemporalAmount;
+        return isValue ? object.toString() : type(object);
+    }
+
+    private static String checksum(ByteBuffer bytes) {
+        int length = bytes.remaining();
+        CRC32 crc = new CRC32();
+        crc.update(bytes);
+        return length + " bytes #" + Long.toHexString(crc.getValue());
+    }
+
+    private static String list(Stream<String> items, int size) {
+        return items.limit(ITEMS)
+                .collect(Collectors.joining(
+                        ", ", "[", size > ITEMS ? " and " + (size - ITEMS) + " more]" : "]"));
+    }
+
+    private String fields(Object object, int depth) {
+        List<String> texts = new ArrayList<>();
+        for (Field field : fields.get(object.getClass())) {
+            try {
+                Object value = field.get(object);
+                if (value != null) {
+                    texts.add(field.getName() + "=" + text(value, depth));
+                }
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException("a field that was opened is closed", e);
+            }
+        }
+        return String.join(" ", texts);
+    }
+}

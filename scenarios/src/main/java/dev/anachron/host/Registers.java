@@ -1,0 +1,121 @@
+package dev.anachron.host;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.base.Description;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Outbox;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import dev.anachron.spi.SessionStore;
+import dev.anachron.spi.Store;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine for a library's log: the objects that clients read and write. A request that a client repeats takes effect
+ * once. It reads the entries from the {@link LogWatcher}, and notes which are applied.
+ */
+public final class Registers {
+    private final Outbox out;
+    private final LogWatcher log;
+    private SessionStore store = new SessionStore();
+    private @Nullable Applied latest;
+
+    /** A client's change, as the content of an entry. */
+    public record Change(NodeId client, long serial, Command command) implements Described {
+        public static Change of(Request request) {
+            return new Change(request.client(), request.serial(), request.command());
+        }
+
+        @Override
+        public void describe(Description to) {
+            to.operation(client, serial).value(command);
+        }
+    }
+
+    /** The changes so far, latest first. Snapshots share them, so taking one copies nothing. */
+    private static final class Applied {
+        final Version entry;
+        final Change change;
+        final @Nullable Applied earlier;
+
+        Applied(Version entry, Change change, @Nullable Applied earlier) {
+            this.entry = entry;
+            this.change = change;
+            this.earlier = earlier;
+        }
+    }
+
+    private record Snapshot(Version last, @Nullable Applied latest) implements Described {
+        @Override
+        public void describe(Description to) {
+            to.word("state").put("up-to", last);
+        }
+    }
+
+    Registers(Outbox out, LogWatcher log) {
+        this.out = out;
+        this.log = log;
+    }
+
+    /** Applies the entries up to this one, also those that the library does not show to its state machine. */
+    public void applyUpTo(long index) {
+        log.observe();
+        while (store.applied().position() < index) {
+            LogWatcher.Entry entry = log.entry(store.applied().position() + 1);
+            if (entry.content() instanceof Change change) {
+                latest = new Applied(entry.version(), change, latest);
+                out.note(new Fact.Apply(entry.version(), change, change.command(), apply(latest)));
+            } else {
+                store.skip(entry.version());
+                out.note(new Fact.Apply(entry.version(), entry.content(), null, false));
+            }
+        }
+    }
+
+    void catchUp() {
+        applyUpTo(log.lastApplied());
+    }
+
+    private boolean apply(Applied one) {
+        return store.apply(
+                one.entry, one.change.client(), one.change.serial(), one.change.command());
+    }
+
+    /** The answer from the present state; null for a change that is not the client's latest applied one. */
+    public Response.@Nullable Done answer(Request request) {
+        if (request.command().readsOnly()) {
+            Store.Cell cell = store.read(request.command().key());
+            return request.done(cell.value(), cell.version(), store.applied());
+        }
+        SessionStore.Session session = store.session(request.client());
+        return session == null || session.serial() != request.serial()
+                ? null
+                : request.done(session.value(), session.version(), store.applied());
+    }
+
+    /** The immutable state after this entry, for {@link #install} on any node. */
+    public Object snapshot(long index) {
+        applyUpTo(index);
+        out.note(new Fact.Snapshot(store.applied(), false));
+        return new Snapshot(store.applied(), latest);
+    }
+
+    /** Replaces the state by a result of {@link #snapshot}. */
+    public void install(Object snapshot) {
+        Snapshot taken = (Snapshot) snapshot;
+        Deque<Applied> changes = new ArrayDeque<>();
+        for (Applied one = taken.latest(); one != null; one = one.earlier) {
+            changes.push(one);
+        }
+        store = new SessionStore();
+        changes.forEach(this::apply);
+        store.skip(taken.last());
+        latest = taken.latest();
+        out.note(new Fact.Snapshot(taken.last(), true));
+    }
+}

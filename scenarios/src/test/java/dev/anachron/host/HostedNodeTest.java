@@ -1,0 +1,168 @@
+package dev.anachron.host;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.Draft;
+import dev.anachron.load.section.Catalogues;
+import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Node;
+import dev.anachron.spi.NodeContext;
+import dev.anachron.spi.Protocol;
+import dev.anachron.spi.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a library gets from its node. The library is a lambda that n1 runs at each start. */
+@SuppressWarnings("FutureReturnValueIgnored")
+class HostedNodeTest {
+    private static final NodeId N2 = new NodeId("n2");
+
+    private final List<String> seen = new ArrayList<>();
+
+    record Promise(int number) {}
+
+    private void run(String faults, Consumer<HostedNode> library) {
+        Protocol protocol = new Protocol() {
+            @Override
+            public String name() {
+                return "hosted";
+            }
+
+            @Override
+            public Node create(NodeContext context) {
+                return new HostedNode(context) {
+                    @Override
+                    protected void boot() {
+                        if (!context.self().equals(N2)) {
+                            library.accept(this);
+                        }
+                    }
+
+                    @Override
+                    protected void receive(NodeId from, Object message) {
+                        seen.add("n2 got " + message);
+                    }
+
+                    @Override
+                    protected void serve(Request request) {}
+                };
+            }
+        };
+        Draft draft = Draft.of(
+                "name: t\nduration: 1s\ncluster: { protocol: hosted, nodes: 2 }\nfaults: " + faults,
+                Catalogues.with(protocol));
+        Simulation.run(draft.setup().orElseThrow(), 1);
+    }
+
+    private Runnable noting(HostedNode node, String what) {
+        return () ->
+                seen.add(what + " at " + node.context().clock().nowNanos() / SimTime.millis(1));
+    }
+
+    @Test
+    void tasksRunInOrderAndInVirtualTime() {
+        run("[]", node -> {
+            node.executor().schedule(noting(node, "later"), 250, MILLISECONDS);
+            node.executor()
+                    .schedule(noting(node, "cancelled"), 10, MILLISECONDS)
+                    .cancel(true);
+            node.executor().schedule(noting(node, "never"), Long.MAX_VALUE, MILLISECONDS);
+            node.executor().scheduleAtFixedRate(noting(node, "tick"), 100, 200, MILLISECONDS);
+            node.executor().schedule(node.executor()::shutdown, 600, MILLISECONDS);
+            node.executor().execute(noting(node, "first"));
+            node.executor().submit(noting(node, "second"));
+        });
+        assertThat(seen)
+                .containsExactly(
+                        "first at 0",
+                        "second at 0",
+                        "tick at 100",
+                        "later at 250",
+                        "tick at 300",
+                        "tick at 500");
+    }
+
+    @Test
+    void waitingForATaskFailsInsteadOfHanging() {
+        run("[]", node -> {
+            Future<?> task = node.executor().submit(() -> {});
+            seen.add(String.valueOf(catchThrowable(task::get)));
+        });
+        assertThat(seen).singleElement().asString().contains("can only run on the same thread");
+    }
+
+    @ParameterizedTest(name = "{0}: the disk has {1}")
+    @CsvSource({"send flush, []", "flush send, [Promise[number=1]]", "send, []"})
+    void aCrashAfterAMessageLosesWhatWasNotFlushedBeforeIt(String steps, String kept) {
+        run("[{ when: { sent: Promise }, restart: it }]", node -> {
+            if (!seen.isEmpty()) {
+                seen.add("the disk has " + node.journal().recovered());
+                return;
+            }
+            seen.add("started");
+            node.journal().write(new Promise(1));
+            for (String step : steps.split(" ")) {
+                if (step.equals("send")) {
+                    node.send(N2, new Promise(1));
+                } else {
+                    node.journal().flush();
+                }
+            }
+        });
+        assertThat(seen)
+                .containsExactlyInAnyOrder(
+                        "started", "n2 got Promise[number=1]", "the disk has " + kept);
+    }
+
+    @Test
+    void aFlushAfterAMessageStillReachesTheDisk() {
+        run("[{ at: 500ms, restart: n1 }]", node -> {
+            seen.add("the disk has " + node.journal().recovered());
+            node.journal().write(new Promise(1));
+            node.send(N2, "hello");
+            node.journal().flush();
+        });
+        assertThat(seen).contains("the disk has []", "the disk has [Promise[number=1]]");
+    }
+
+    private static Request request(String client, Command command) {
+        return new Request(
+                new NodeId(client), 1, 1, command, ConsistencyLevel.STRONG, Version.NONE);
+    }
+
+    @Test
+    void aSnapshotKnowsRetries() {
+        Request first = request("c1", new Command.Write("x", 1));
+        Request second = request("c2", new Command.Write("x", 2));
+        Request read = request("c3", new Command.Read("x"));
+        List<Object> snapshots = new ArrayList<>();
+        run("[{ at: 500ms, restart: n1 }]", node -> {
+            if (snapshots.isEmpty()) {
+                node.log().appended(1, 1, Registers.Change.of(first));
+                node.log().appended(2, 1, Registers.Change.of(second));
+                snapshots.add(node.registers().snapshot(2));
+            } else {
+                node.registers().install(snapshots.get(0));
+                node.log().appended(3, 2, Registers.Change.of(first));
+                node.registers().applyUpTo(3);
+                seen.add(Value.brief(
+                        Objects.requireNonNull(node.registers().answer(read)).value()));
+            }
+        });
+        assertThat(seen).containsExactly("2");
+    }
+}
