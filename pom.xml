@@ -65,6 +65,11 @@
     <spark.version>4.2.0</spark.version>
     <scala.version>2.13</scala.version>
 
+    <!-- Libraries that run as nodes, in the profile `adapters`. -->
+    <microraft.version>0.9</microraft.version>
+    <microraft-earlier.version>0.7</microraft-earlier.version>
+    <microraft-slf4j.version>1.7.36</microraft-slf4j.version>
+
     <!-- The compiler for web browsers, and what runs its JavaScript in tests; the last GraalJS for JDK 17. -->
     <teavm.version>0.16.0</teavm.version>
     <graaljs.version>23.1.8</graaljs.version>
@@ -675,6 +680,14 @@
       <id>spark</id>
       <modules>
         <module>scenarios/spark</module>
+      </modules>
+    </profile>
+
+    <!-- `mvn -Padapters package`: other people's libraries as nodes, which no other build downloads. -->
+    <profile>
+      <id>adapters</id>
+      <modules>
+        <module>scenarios/adapters/microraft</module>
       </modules>
     </profile>
 

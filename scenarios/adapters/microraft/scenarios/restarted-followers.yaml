@@ -1,0 +1,12 @@
+name: microraft-restarted-followers
+question: Do followers that were restarted once still stand for election?
+duration: 120s
+cluster: { protocol: microraft, nodes: 3 }
+network:
+  latency: { lognormal: { median: 2ms, p99: 9ms } }
+clients:
+  - { name: c1, workload: register, rate: 1/s, retry: 300ms, timeout: 3s }
+faults:
+  - { at: 10s, rolling-restart: { on: followers, down: 1s, every: 10s } }
+  - { at: 40s, crash: leader }
+expect: { converged-after: "<= 30s" }
