@@ -50,6 +50,7 @@
     <jte-plugin.version>3.2.3</jte-plugin.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <endive.version>1.2.0</endive.version>
+    <asm.version>9.11.1</asm.version>
 
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -158,6 +159,12 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-commons</artifactId>
+        <version>${asm.version}</version>
       </dependency>
 
       <!-- The modules of D3 7.9 that stand in every page. -->

@@ -49,6 +49,9 @@ var FilmSentence;
 /** @typedef {{atNanos: number, kind: string, text: string, leader: string}} */
 var FilmMoment;
 
+/** @typedef {{atNanos: number, party: number, level: string, text: string}} */
+var FilmLogged;
+
 /**
  * @typedef {{party: number, name: string, meaning: {kind: string, label: string}, at: !Array<number>,
  *   value: !Array<number>}}
@@ -121,6 +124,8 @@ FilmData.prototype.tenures;
 FilmData.prototype.story;
 /** @type {!Array<!FilmMoment>} */
 FilmData.prototype.moments;
+/** @type {!Array<!FilmLogged>|undefined} Films of earlier releases lack it. */
+FilmData.prototype.log;
 /** @type {{scenario: string, command: string, sets: !Array<string>, changes: !Array<string>}} */
 FilmData.prototype.again;
 /** @type {!FilmInterior} */

@@ -81,6 +81,9 @@
 <details class="more"><summary><h3>The trace around the playhead</h3></summary>
 <div class="view framed scroll" data-view="transcript" data-film="${film}"></div>
 </details>
+<details class="more"><summary><h3>What the nodes logged</h3></summary>
+<div class="view framed scroll" data-view="log" data-film="${film}"></div>
+</details>
 <details class="more"><summary><h3>What if?</h3></summary>
 <div class="view" data-view="what-if" data-film="${film}"></div>
 </details>

@@ -64,6 +64,7 @@ public record Inlined(String style, String script, String engine, String policy)
             "state",
             "clocks",
             "transcript",
+            "nodelog",
             "whatif",
             "charts",
             "tale",

@@ -24,6 +24,7 @@ import java.util.List;
  * @param tenures the times in which a client had a lock, according to the lock service
  * @param story the sentences that explain a violation; empty for none
  * @param moments the moments of interest, in the order of time
+ * @param log the lines that nodes logged within the windows
  * @param again how to repeat the run
  * @param interior the states of the nodes
  */
@@ -43,6 +44,7 @@ public record Film(
         List<Tenure> tenures,
         List<Sentence> story,
         List<Moment> moments,
+        List<Logged> log,
         Again again,
         NodeStates interior) {
 
@@ -153,6 +155,9 @@ public record Film(
      * @param era {@code term 3}
      */
     public record Reign(int party, long fromNanos, long toNanos, long outvotedNanos, String era) {}
+
+    /** A line of a node's own log. */
+    public record Logged(long atNanos, int party, String level, String text) {}
 
     /** A time in which a client had a lock. */
     public record Tenure(String lock, int party, long token, long fromNanos, long toNanos) {}

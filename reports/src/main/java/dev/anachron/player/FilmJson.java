@@ -48,6 +48,7 @@ public final class FilmJson {
         objects("tenures", film.tenures(), this::tenure);
         objects("story", film.story(), this::sentence);
         objects("moments", film.moments(), this::moment);
+        objects("log", film.log(), this::logged);
         object("again", () -> again(film.again()));
         object("interior", () -> interior(film.interior()));
     }
@@ -57,6 +58,13 @@ public final class FilmJson {
         number("toNanos", window.toNanos());
         number("firstEvent", window.firstEvent());
         number("events", window.events());
+    }
+
+    private void logged(Film.Logged line) {
+        number("atNanos", line.atNanos());
+        number("party", line.party());
+        text("level", line.level());
+        text("text", line.text());
     }
 
     private void party(Party party) {

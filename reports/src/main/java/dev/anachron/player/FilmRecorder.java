@@ -100,8 +100,19 @@ public final class FilmRecorder {
                 tenures(),
                 cues.story(),
                 moments,
+                log(windows),
                 cues.again(),
                 interior);
+    }
+
+    private List<Film.Logged> log(List<Window> windows) {
+        return judged.run().trace().log().stream()
+                .filter(line -> windows.stream()
+                        .anyMatch(one -> one.fromNanos() <= line.atNanos()
+                                && line.atNanos() <= one.toNanos()))
+                .map(line -> new Film.Logged(
+                        line.atNanos(), place(line.node()), line.level(), line.text()))
+                .toList();
     }
 
     private void castParties() {

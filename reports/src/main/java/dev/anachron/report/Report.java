@@ -14,6 +14,7 @@ import java.util.List;
  * @param commandOfAll the same command without its selection of variants
  * @param variants the variants that ran; the first is the scenario without changes
  * @param sets the changes that the command makes to the scenario, each as {@code path=value}
+ * @param jars those that the command was given
  */
 public record Report(
         Scenario scenario,
@@ -22,7 +23,8 @@ public record Report(
         String command,
         String commandOfAll,
         List<Judged> variants,
-        List<String> sets) {
+        List<String> sets,
+        List<JarChecksum> jars) {
     /** A report whose command changes nothing. */
     public Report(
             Scenario scenario,
@@ -31,7 +33,7 @@ public record Report(
             String command,
             String commandOfAll,
             List<Judged> variants) {
-        this(scenario, seed, version, command, commandOfAll, variants, List.of());
+        this(scenario, seed, version, command, commandOfAll, variants, List.of(), List.of());
     }
 
     /** A report whose command selects no variants. */
@@ -43,7 +45,14 @@ public record Report(
     /** This report, for a command that makes these changes. */
     public Report withSets(List<String> changes) {
         return new Report(
-                scenario, seed, version, command, commandOfAll, variants, List.copyOf(changes));
+                scenario,
+                seed,
+                version,
+                command,
+                commandOfAll,
+                variants,
+                List.copyOf(changes),
+                jars);
     }
 
     public boolean met() {

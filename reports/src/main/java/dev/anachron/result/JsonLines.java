@@ -12,9 +12,12 @@ import dev.anachron.engine.Run;
 import dev.anachron.history.History;
 import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.LogLine;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ClockChanged;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -39,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code trace.jsonl}, one event a line in order: {@code atNanos}, {@code kind}, {@code place},
  * {@code text}; for messages also {@code id}, {@code from} and {@code to}; for the begin and the
  * end of an operation also {@code operation}, its {@code id} in the history; where the place's clocks
- * are not true also {@code believed}, what they show: {@code wallNanos}, {@code monotonicNanos}.
+ * are not true also {@code believed}, what they show: {@code wallNanos}, {@code monotonicNanos}. After the
+ * events of an instant stand the lines that nodes logged in it, with the kind {@code log} and a {@code level}.
  */
 public final class JsonLines {
     private JsonLines() {}
@@ -87,7 +91,11 @@ public final class JsonLines {
         return Content.lines(out -> {
             JsonWriter json = JsonWriter.compact();
             SortedMap<String, ClockChanged> clocks = new TreeMap<>();
+            Deque<LogLine> log = new ArrayDeque<>(trace.log());
             for (TraceEvent event : trace.events()) {
+                while (!log.isEmpty() && log.element().atNanos() < event.atNanos()) {
+                    logged(json, log.remove()).endLine(out);
+                }
                 if (event instanceof ClockChanged changed) {
                     clocks.put(changed.place(), changed);
                 }
@@ -96,7 +104,20 @@ public final class JsonLines {
                 believed(json, event.atNanos(), clocks.get(event.place()));
                 json.endObject().endLine(out);
             }
+            for (LogLine line : log) {
+                logged(json, line).endLine(out);
+            }
         });
+    }
+
+    private static JsonWriter logged(JsonWriter json, LogLine line) {
+        json.beginObject();
+        json.name("atNanos").value(line.atNanos());
+        json.name("kind").value(LogLine.KIND);
+        json.name("place").value(line.node().name());
+        json.name("text").value(line.text());
+        json.name("level").value(line.level());
+        return json.endObject();
     }
 
     /** One line of {@code trace.jsonl}, without its end and without what the clocks show. */

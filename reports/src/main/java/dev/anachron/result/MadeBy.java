@@ -1,17 +1,20 @@
 package dev.anachron.result;
 
+import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
-
+import dev.anachron.report.JarChecksum;
+import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The version of Anachron that wrote a file. The program uses one text, such as
+ * The version of Anachron that wrote a file, and the jars that it was given. The program uses one text, such as
  * {@code 0.1.0-SNAPSHOT+3f2a1b9c0d}; files have a separate key for the commit, which follows the
  * plus sign.
  */
 public final class MadeBy {
     private static final String VERSION = "anachron";
     private static final String COMMIT = "commit";
+    private static final String JARS = "jars";
 
     private MadeBy() {}
 
@@ -22,6 +25,26 @@ public final class MadeBy {
         if (plus >= 0) {
             node.put(COMMIT, version.substring(plus + 1));
         }
+    }
+
+    /** Writes {@code jars}, if there are any. */
+    static void put(JsonObject node, List<JarChecksum> jars) {
+        if (!jars.isEmpty()) {
+            JsonArray all = node.putArray(JARS);
+            for (JarChecksum jar : jars) {
+                JsonObject one = all.addObject();
+                one.put("name", jar.name());
+                one.put("sha256", jar.sha256());
+            }
+        }
+    }
+
+    static List<JarChecksum> jars(JsonNode node) {
+        return node.path(JARS)
+                .valueStream()
+                .map(jar -> new JarChecksum(
+                        jar.path("name").asString(""), jar.path("sha256").asString("")))
+                .toList();
     }
 
     /**

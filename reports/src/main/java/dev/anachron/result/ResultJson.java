@@ -92,6 +92,7 @@ public final class ResultJson {
         JsonObject node = new JsonObject();
         node.put("format", FORMAT);
         MadeBy.put(node, report.version());
+        MadeBy.put(node, report.jars());
         node.put("scenario", report.scenario().name());
         node.put("seed", report.seed());
         node.put("met", report.met());

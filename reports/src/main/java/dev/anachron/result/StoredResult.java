@@ -1,5 +1,6 @@
 package dev.anachron.result;
 
+import dev.anachron.report.JarChecksum;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,9 +24,15 @@ import tools.jackson.databind.JsonNode;
  * @param scenario the scenario's name
  * @param seed the seed
  * @param variants the variants that ran, in order
+ * @param jars those that its command was given
  */
 public record StoredResult(
-        Path folder, String version, String scenario, long seed, List<Variant> variants) {
+        Path folder,
+        String version,
+        String scenario,
+        long seed,
+        List<Variant> variants,
+        List<JarChecksum> jars) {
     /**
      * The names that scenarios allow for variants. No other name is accepted, since it could lead
      * out of the folder.
@@ -92,7 +99,8 @@ public record StoredResult(
                 MadeBy.joined(textAt(node, "anachron", file), node),
                 textAt(node, "scenario", file),
                 intAt(node, "seed", file),
-                variants(node, file));
+                variants(node, file),
+                MadeBy.jars(node));
     }
 
     /** The text of the scenario. */

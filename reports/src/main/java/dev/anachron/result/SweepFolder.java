@@ -140,7 +140,7 @@ public final class SweepFolder implements AutoCloseable {
         }
         if (Files.exists(unfinished().resolve(DESIGN))) {
             Design begun = StoredSweep.design(unfinished().resolve(DESIGN));
-            if (!begun.madeBy(design.version()).equals(design)) {
+            if (!begun.madeBy(design.version()).isLike(design)) {
                 throw new CannotWriteException("the unfinished sweep in " + named
                         + " is another one: " + begun.command() + " of Anachron "
                         + begun.version() + "; choose another --out");

@@ -173,6 +173,7 @@ public final class SweepJson {
     static JsonObject design(Design design) {
         JsonObject node = new JsonObject();
         MadeBy.put(node, design.version());
+        MadeBy.put(node, design.jars());
         node.put("scenario", design.scenario());
         node.put("command", design.command());
         node.put("firstSeed", design.firstSeed());
@@ -219,7 +220,8 @@ public final class SweepJson {
                 node.required("firstSeed").asLong(),
                 node.required("lastSeed").asLong(),
                 new Design.Part(node.path("part").asInt(1), node.path("parts").asInt(1)),
-                cells);
+                cells,
+                MadeBy.jars(node));
     }
 
     private static JsonObject cell(Tally tally) {

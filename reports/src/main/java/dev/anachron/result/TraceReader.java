@@ -1,5 +1,6 @@
 package dev.anachron.result;
 
+import dev.anachron.trace.LogLine;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * and column.
  */
 public final class TraceReader implements TraceLines, AutoCloseable {
-    /** Decoders replace invalid bytes by this character, which Anachron never writes. */
+    /** Decoders replace invalid bytes by this character, which Anachron writes only in the logs of nodes. */
     private static final char NOT_UTF_8 = '\ufffd';
 
     private final String name;
@@ -64,17 +65,17 @@ public final class TraceReader implements TraceLines, AutoCloseable {
 
     @Override
     public @Nullable TraceLine next() throws DamagedResultException {
-        String text = ended ? null : line();
-        if (text == null || text.isEmpty()) {
-            ended = true;
-            return null;
+        TraceLine event = null;
+        while (event == null && !ended) {
+            String text = line();
+            if (text == null || text.isEmpty()) {
+                ended = true;
+            } else {
+                line++;
+                event = event(text);
+            }
         }
-        line++;
-        int odd = text.indexOf(NOT_UTF_8);
-        if (odd >= 0) {
-            throw damaged(odd + 1, "this is not UTF-8");
-        }
-        return event(text);
+        return event;
     }
 
     private @Nullable String line() throws DamagedResultException {
@@ -85,9 +86,17 @@ public final class TraceReader implements TraceLines, AutoCloseable {
         }
     }
 
-    private TraceLine event(String text) throws DamagedResultException {
+    /** Null for a line of a node's log, which may differ between equal runs. */
+    private @Nullable TraceLine event(String text) throws DamagedResultException {
+        int odd = text.indexOf(NOT_UTF_8);
+        if (odd >= 0 && !text.contains("\"kind\":\"" + LogLine.KIND + "\"")) {
+            throw damaged(odd + 1, "this is not UTF-8");
+        }
         try {
             JsonNode node = JsonTree.of(text);
+            if (node.path("kind").asString("").equals(LogLine.KIND)) {
+                return null;
+            }
             JsonNode at = node.path("atNanos");
             if (!at.canConvertToLong()) {
                 throw damaged(1, "has no whole number 'atNanos'");

@@ -1,6 +1,9 @@
 package dev.anachron.sweep;
 
+import dev.anachron.report.JarChecksum;
+
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The runs of a sweep: each of these seeds in each of the cells.
@@ -12,6 +15,7 @@ import java.util.List;
  * @param lastSeed the last seed; the sweep may end earlier
  * @param part the part of these seeds
  * @param cells the cells in order; those with the same combination follow each other
+ * @param jars those that the command was given
  */
 public record Design(
         String scenario,
@@ -20,7 +24,8 @@ public record Design(
         long firstSeed,
         long lastSeed,
         Part part,
-        List<Cell> cells) {
+        List<Cell> cells,
+        List<JarChecksum> jars) {
     public Design {
         cells = List.copyOf(cells);
     }
@@ -38,12 +43,26 @@ public record Design(
 
     /** The design of the whole sweep. */
     public Design whole() {
-        return new Design(scenario, version, command, firstSeed, lastSeed, Part.WHOLE, cells);
+        return new Design(scenario, version, command, firstSeed, lastSeed, Part.WHOLE, cells, jars);
     }
 
     /** The same design for another version of Anachron. */
     public Design madeBy(String other) {
-        return new Design(scenario, other, command, firstSeed, lastSeed, part, cells);
+        return new Design(scenario, other, command, firstSeed, lastSeed, part, cells, jars);
+    }
+
+    /** The same design, which also names the jars of another part. Two builds of a jar seldom have one checksum. */
+    public Design withJarsOf(Design other) {
+        return with(Stream.concat(jars.stream(), other.jars.stream()).distinct().toList());
+    }
+
+    /** Whether both are equal except for their jars. */
+    public boolean isLike(Design other) {
+        return with(other.jars).equals(other);
+    }
+
+    private Design with(List<JarChecksum> others) {
+        return new Design(scenario, version, command, firstSeed, lastSeed, part, cells, others);
     }
 
     /** The number of seeds in this part. */

@@ -166,7 +166,7 @@ class ReportJsonTest {
     }
 
     private StoredResult result(List<StoredResult.Variant> variants) {
-        return new StoredResult(folder, "0.1.0", "dethroned-leader", 7, variants);
+        return new StoredResult(folder, "0.1.0", "dethroned-leader", 7, variants, List.of());
     }
 
     private static final Rendering EVERYTHING = new Rendering(true, Rendering.names(), true, false);

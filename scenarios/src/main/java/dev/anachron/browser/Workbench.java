@@ -162,7 +162,8 @@ public final class Workbench {
                 new Runs.Maker(
                         request.version(),
                         command(request, loaded, request.variants()),
-                        command(request, loaded, List.of())));
+                        command(request, loaded, List.of()),
+                        List.of()));
     }
 
     private void oversee(long happened) {

@@ -151,8 +151,9 @@ final class Anachron {
             names = "--with",
             paramLabel = "JAR",
             scope = ScopeType.INHERIT,
-            description = "Let scenarios name the protocols in this jar, folder of classes or Java"
-                    + " file, too, or run this program as nodes; may be given more than once.")
+            description =
+                    "Let scenarios name the protocols in this jar, folder of classes or Java"
+                            + " file, too; give them this library, a jar or a folder of jars; or run this program as nodes. May be given more than once.")
     List<Path> own = new ArrayList<>();
 
     /** Runs the selected command with the user's protocols. */

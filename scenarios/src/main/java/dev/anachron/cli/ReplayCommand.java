@@ -1,6 +1,8 @@
 package dev.anachron.cli;
 
+import dev.anachron.library.OwnProtocols;
 import dev.anachron.load.Loaded;
+import dev.anachron.report.JarChecksum;
 import dev.anachron.result.StoredResult;
 import dev.anachron.run.replay.Regression;
 import dev.anachron.run.replay.Replay;
@@ -31,6 +33,18 @@ final class ReplayCommand implements Callable<Integer> {
                     .println("anachron: warning: Anachron " + stored.version()
                             + " made this result, this is " + Version.text()
                             + "; a difference may come from that");
+        }
+        for (JarChecksum jar : stored.jars()) {
+            if (!OwnProtocols.jars().contains(jar)) {
+                boolean changed = OwnProtocols.jars().stream()
+                        .anyMatch(given -> given.name().equals(jar.name()));
+                terminal.err()
+                        .println("anachron: warning: this result was made with " + jar.name()
+                                + (changed
+                                        ? " of another checksum"
+                                        : ", which --with does not name")
+                                + "; a difference may come from that");
+            }
         }
         Loaded loaded = Replay.load(stored);
         Headline headline = new Headline(terminal, true, List.of(), loaded.notices());

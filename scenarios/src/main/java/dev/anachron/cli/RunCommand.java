@@ -106,7 +106,8 @@ final class RunCommand implements Callable<Integer> {
                     new Runs.Maker(
                             Version.text(),
                             command(loaded, arguments.variants),
-                            command(loaded, List.of())));
+                            command(loaded, List.of()),
+                            OwnProtocols.jars()));
             return write(report, loaded, headline);
         }
     }

@@ -30,11 +30,10 @@ public final class Shell {
 
     /** The origin of a result whose scenario a search has written. */
     static Runs.Maker found(Path folder) {
-        return new Runs.Maker(
-                Version.text(),
-                command(
-                        "anachron run " + quoted(folder.resolve("scenario.yaml").toString()),
-                        List.of(),
-                        List.of()));
+        String command = command(
+                "anachron run " + quoted(folder.resolve("scenario.yaml").toString()),
+                List.of(),
+                List.of());
+        return new Runs.Maker(Version.text(), command, command, OwnProtocols.jars());
     }
 }

@@ -1,6 +1,7 @@
 package dev.anachron.cli;
 
 import dev.anachron.library.Library;
+import dev.anachron.library.OwnProtocols;
 import dev.anachron.load.Source;
 import dev.anachron.load.StoredScenario;
 import dev.anachron.result.SweepFolder;
@@ -127,7 +128,8 @@ final class SweepCommand implements Callable<Integer> {
                 arguments.seeds.first(),
                 arguments.seeds.last(),
                 arguments.part,
-                trials.cells(grid));
+                trials.cells(grid),
+                OwnProtocols.jars());
     }
 
     private String replay(Cell cell, Grid grid, long seed) {

@@ -48,7 +48,10 @@ final class VerifyCommand implements Callable<Integer> {
             return;
         }
         terminal.out()
-                .println(one.variant() + ": " + terminal.good("same") + " three times "
+                .println(one.variant() + ": " + terminal.good("same")
+                        + (Verification.processes() == 1
+                                ? " three times "
+                                : " in " + (Verification.processes() + 1) + " processes ")
                         + one.hash());
     }
 

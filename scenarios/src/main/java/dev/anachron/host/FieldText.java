@@ -1,6 +1,7 @@
 package dev.anachron.host;
 
 import dev.anachron.base.Described;
+import dev.anachron.spi.Message;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -34,8 +35,11 @@ public final class FieldText {
     /** Simple names of classes, and all fields. */
     public static final FieldText PLAIN = new FieldText(name -> name, Set.of());
 
-    /** Deeper objects are only named, which also ends cycles. */
+    /** Deeper objects, and further items of a collection, are shown as a checksum of their text. */
     private static final int DEPTH = 4;
+
+    /** Still deeper ones are left out, which ends cycles. */
+    private static final int HASHED_DEPTH = 8;
 
     private static final int ITEMS = 8;
 
@@ -57,6 +61,15 @@ public final class FieldText {
         }
     };
 
+    private final ClassValue<String> types = new ClassValue<>() {
+        @Override
+        protected String computeValue(Class<?> type) {
+            return type.isSynthetic() || type.isAnonymousClass()
+                    ? "Object"
+                    : typeNames.apply(type.getSimpleName());
+        }
+    };
+
     private FieldText(UnaryOperator<String> typeNames, Set<String> omitted) {
         this.typeNames = typeNames;
         this.omitted = omitted;
@@ -67,14 +80,22 @@ public final class FieldText {
         return new FieldText(names, omitted);
     }
 
-    /** Leaves out the fields with these names. */
+    /** Leaves out the fields with these names, too. */
     public FieldText without(String... names) {
-        return new FieldText(typeNames, Set.copyOf(List.of(names)));
+        return new FieldText(
+                typeNames,
+                Stream.concat(omitted.stream(), Stream.of(names))
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
-    Foreign foreign(Object object) {
-        return new Foreign(
-                type(object), hasOwnFields(object) ? fields(object, 1) : text(object, 1), object);
+    /** The text without the type. */
+    String content(Object object) {
+        if (object instanceof Message own) {
+            String text = own.text();
+            return (text.startsWith(own.type()) ? text.substring(own.type().length()) : text)
+                    .strip();
+        }
+        return hasOwnFields(object) ? fields(object, 1) : text(object, 1);
     }
 
     /** The object with its type, such as {@code Vote{granted=true term=3}}. */
@@ -82,7 +103,7 @@ public final class FieldText {
         return text(object, 0);
     }
 
-    private static boolean isOfJava(Class<?> type) {
+    static boolean isOfJava(Class<?> type) {
         return type.getClassLoader() == null
                 || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
     }
@@ -96,11 +117,8 @@ public final class FieldText {
                         || object instanceof Map<?, ?>);
     }
 
-    private String type(Object object) {
-        Class<?> type = object.getClass();
-        return type.isSynthetic() || type.isAnonymousClass()
-                ? "Object"
-                : typeNames.apply(type.getSimpleName());
+    String type(Object object) {
+        return types.get(object.getClass());
     }
 
     private String text(@Nullable Object object, int depth) {
@@ -110,28 +128,26 @@ public final class FieldText {
             return described.text();
         } else if (object instanceof Enum<?> constant) {
             return constant.name();
-        } else if (depth > DEPTH) {
+        } else if (depth > HASHED_DEPTH) {
             return "…";
         } else if (hasOwnFields(object)) {
-            return type(object) + "{" + fields(object, depth + 1) + "}";
+            String inner = fields(object, depth + 1);
+            return type(object) + "{" + (depth > DEPTH ? checksum(inner) : inner) + "}";
         } else if (object instanceof Set<?> set) {
-            return list(set.stream().map(item -> text(item, depth + 1)).sorted(), set.size());
+            return list(set.stream().map(item -> text(item, depth + 1)).sorted());
         } else if (object instanceof Collection<?> items) {
-            return list(items.stream().map(item -> text(item, depth + 1)), items.size());
+            return list(items.stream().map(item -> text(item, depth + 1)));
         } else if (object instanceof Map<?, ?> map) {
-            return list(
-                    map.entrySet().stream()
-                            .map(entry -> text(entry.getKey(), depth + 1) + "="
-                                    + text(entry.getValue(), depth + 1))
-                            .sorted(),
-                    map.size());
+            return list(map.entrySet().stream()
+                    .map(entry -> text(entry.getKey(), depth + 1) + "="
+                            + text(entry.getValue(), depth + 1))
+                    .sorted());
         } else if (object instanceof byte[] bytes) {
             return checksum(ByteBuffer.wrap(bytes));
         } else if (object.getClass().isArray()) {
             int length = Array.getLength(object);
-            return list(
-                    IntStream.range(0, length).mapToObj(i -> text(Array.get(object, i), depth + 1)),
-                    length);
+            return list(IntStream.range(0, length)
+                    .mapToObj(i -> text(Array.get(object, i), depth + 1)));
         } else if (object instanceof Optional<?> optional) {
             return text(optional.orElse(null), depth);
         }
@@ -172,10 +188,18 @@ public final class FieldText {
         return length + " bytes #" + Long.toHexString(crc.getValue());
     }
 
-    private static String list(Stream<String> items, int size) {
-        return items.limit(ITEMS)
-                .collect(Collectors.joining(
-                        ", ", "[", size > ITEMS ? " and " + (size - ITEMS) + " more]" : "]"));
+    private static String checksum(String text) {
+        return "#" + Integer.toHexString(text.hashCode());
+    }
+
+    private static String list(Stream<String> texts) {
+        List<String> items = texts.toList();
+        if (items.size() <= ITEMS) {
+            return items.toString();
+        }
+        List<String> more = items.subList(ITEMS, items.size());
+        return "[" + String.join(", ", items.subList(0, ITEMS)) + " and " + more.size() + " more "
+                + checksum(more.toString()) + "]";
     }
 
     private String fields(Object object, int depth) {

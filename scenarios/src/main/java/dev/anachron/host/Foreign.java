@@ -4,11 +4,40 @@ import dev.anachron.base.Description;
 import dev.anachron.spi.Durable;
 import dev.anachron.spi.Message;
 
-/** An object of a library as a message, or on the disk. Its text is made once. */
-record Foreign(String type, String fields, Object object) implements Message, Durable {
+import org.jspecify.annotations.Nullable;
+
+/** An object of a library as a message, or on the disk. Its text is made when it is first needed, which in a hunt is never. */
+final class Foreign implements Message, Durable {
+    private final FieldText text;
+    private final Object object;
+
+    /** The loader of the classes of the node that made it. */
+    private final ClassLoader release;
+
+    private @Nullable String fields;
+
+    Foreign(FieldText text, Object object, ClassLoader release) {
+        this.text = text;
+        this.object = object;
+        this.release = release;
+    }
+
+    /** The object itself, or a copy for a node of another release. */
+    Object objectFor(ClassLoader reader) {
+        return reader.equals(release) ? object : new FieldCopy(reader).of(object);
+    }
+
+    @Override
+    public String type() {
+        return object instanceof Message own ? own.type() : text.type(object);
+    }
+
     @Override
     public void describe(Description to) {
-        to.word(type);
+        if (fields == null) {
+            fields = text.content(object);
+        }
+        to.word(type());
         if (!fields.isEmpty()) {
             to.value(fields);
         }

@@ -1,6 +1,7 @@
 package dev.anachron.host;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.rewrite.Environment;
 import dev.anachron.spi.Administer;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
@@ -24,6 +25,8 @@ public abstract class HostedNode implements Node {
     private final OrderedOutbox out = new OrderedOutbox();
     private final Scheduler scheduler;
     private final FieldText text;
+    private final NodeMachine machine;
+    private final Environment environment;
     private final Journal journal;
 
     @SuppressWarnings("this-escape") // the watcher asks only after the start
@@ -39,8 +42,11 @@ public abstract class HostedNode implements Node {
     protected HostedNode(NodeContext context, FieldText text) {
         this.context = context;
         this.text = text;
+        this.machine = new NodeMachine(context);
+        this.environment = new Environment(context.self().name(), machine);
         this.scheduler = new Scheduler(out, context.clock());
-        this.journal = new Journal(out, text, context.saved());
+        this.journal = new Journal(out, text, context.saved(), getClass().getClassLoader());
+        environment.enter(); // for the fields of the subclass
     }
 
     /** Builds and starts the library's node, after a restart from {@link Journal#recovered}. */
@@ -76,12 +82,12 @@ public abstract class HostedNode implements Node {
 
     /** The node's wall clock, with its faults. */
     protected final Clock clock() {
-        return new WallClock(context.clock(), ZoneOffset.UTC);
+        return machine.clock(ZoneOffset.UTC);
     }
 
     /** Numbers from the run's seed. */
     protected final Random random() {
-        return new SeededRandom(context.random());
+        return machine.random();
     }
 
     protected final Journal journal() {
@@ -98,37 +104,49 @@ public abstract class HostedNode implements Node {
 
     /** Sends an object of the library. It is not copied, so neither side may change it afterwards. */
     protected final void send(NodeId to, Object message) {
-        out.send(to, text.foreign(message));
+        out.send(to, new Foreign(text, message, getClass().getClassLoader()));
+    }
+
+    /**
+     * Writes into the trace and the page, for a library with a logging interface of its own.
+     *
+     * @param level such as {@code info}, {@code warn} or {@code error}
+     */
+    protected final void logLine(String level, String line) {
+        machine.log(level, line);
     }
 
     @Override
     public final void start(Outbox outbox) {
-        boot();
-        finish(outbox);
+        handle(outbox, this::boot);
     }
 
     @Override
     public final void onMessage(NodeId from, Message message, Outbox outbox) {
-        if (message instanceof Foreign foreign) {
-            receive(from, foreign.object());
-        } else if (message instanceof Request request) {
-            serve(request);
-        } else if (message instanceof Administer instruction) {
-            administer(instruction);
-        }
-        finish(outbox);
+        handle(outbox, () -> {
+            if (message instanceof Foreign foreign) {
+                receive(from, foreign.objectFor(getClass().getClassLoader()));
+            } else if (message instanceof Request request) {
+                serve(request);
+            } else if (message instanceof Administer instruction) {
+                administer(instruction);
+            }
+        });
     }
 
     @Override
     public final void onTimer(Timer timer, Outbox outbox) {
-        scheduler.onTimer(timer);
-        finish(outbox);
+        handle(outbox, () -> scheduler.onTimer(timer));
     }
 
-    private void finish(Outbox outbox) {
-        scheduler.runNext();
-        log.observe();
-        registers.catchUp();
+    private void handle(Outbox outbox, Runnable handler) {
+        machine.logTo(outbox);
+        environment.handle(() -> {
+            handler.run();
+            scheduler.runNext();
+            log.observe();
+            registers.catchUp();
+        });
         out.passTo(outbox);
     }
 

@@ -11,9 +11,11 @@ public final class Journal {
     private final Outbox out;
     private final FieldText text;
     private final List<Durable> saved;
+    private final ClassLoader release;
     private final List<Foreign> unflushed = new ArrayList<>();
 
-    Journal(Outbox out, FieldText text, List<Durable> saved) {
+    Journal(Outbox out, FieldText text, List<Durable> saved, ClassLoader release) {
+        this.release = release;
         this.out = out;
         this.text = text;
         this.saved = saved;
@@ -21,7 +23,7 @@ public final class Journal {
 
     /** Appends an object. It is not copied, so it must not change afterwards. */
     public void write(Object record) {
-        unflushed.add(text.foreign(record));
+        unflushed.add(new Foreign(text, record, release));
     }
 
     /** Saves what was written. Messages that were sent before leave first, and later ones wait for the disk. */
@@ -34,7 +36,7 @@ public final class Journal {
     public List<Object> recovered() {
         return saved.stream()
                 .filter(Foreign.class::isInstance)
-                .map(record -> ((Foreign) record).object())
+                .map(record -> ((Foreign) record).objectFor(release))
                 .toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.anachron.host;
 
 import dev.anachron.base.Description;
+import dev.anachron.rewrite.Environment;
 import dev.anachron.spi.LocalClock;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Timer;
@@ -105,6 +106,13 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
             } else if (runAndReset() && !shutDown) {
                 waitUntil(next.applyAsLong(dueNanos));
             }
+        }
+
+        /** Few callers ever look into the future. */
+        @Override
+        protected void setException(Throwable thrown) {
+            Environment.log("warn", () -> "A task has failed", thrown);
+            super.setException(thrown);
         }
 
         @Override

@@ -42,6 +42,16 @@ public final class Anachron {
         return new ProgramProtocol(program);
     }
 
+    /**
+     * A protocol whose nodes {@linkplain dev.anachron.host.HostedNode host a library}, to be given to {@link #cluster(Protocol,
+     * int)}. It and all that it uses are loaded again and rewritten, so that clocks and random numbers come from the simulation.
+     *
+     * @param protocol a class with a constructor without parameters
+     */
+    public static Protocol hosted(Class<? extends Protocol> protocol) {
+        return RewrittenProtocols.of(protocol);
+    }
+
     /** A cluster that runs a protocol of Anachron, for example {@code raft}. */
     public static Trial cluster(String protocol, int nodes) {
         return new Trial(null, protocol, nodes);

@@ -4,29 +4,16 @@ import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.program.Program;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.protocol.Protocols;
+import dev.anachron.report.JarChecksum;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Modifier;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.jar.JarFile;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +22,7 @@ import org.jspecify.annotations.Nullable;
  * until this object is closed.
  */
 public final class OwnProtocols implements AutoCloseable {
-    private static final String CLASS = ".class";
     private static final String SOURCE = ".java";
-    private static final Pattern IMPLEMENTS = Pattern.compile("implements [\\w, ]*\\bProtocol\\b");
-    private static final String LOADER = "own protocols";
 
     /**
      * The jars and folders in use, for a second Java process and for commands that repeat a run.
@@ -49,8 +33,8 @@ public final class OwnProtocols implements AutoCloseable {
 
     private static volatile @Nullable OwnProtocols open;
 
-    /** By each place that has Java's classes, their jar or folder. */
-    private final Map<Path, Path> found = new LinkedHashMap<>();
+    private final List<Place> found = new ArrayList<>();
+    private final List<JarChecksum> jars = new ArrayList<>();
 
     private boolean asserts;
 
@@ -61,13 +45,25 @@ public final class OwnProtocols implements AutoCloseable {
      */
     private @Nullable Compiled compiled;
 
-    private @Nullable URLClassLoader classes;
+    private final JavaProtocols classes = new JavaProtocols();
 
     private OwnProtocols() {}
 
     /** The jars and folders whose protocols scenarios can name now. */
     public static List<Path> inUse() {
         return inUse;
+    }
+
+    /** Whether they host a library. */
+    public static boolean hostLibrary() {
+        OwnProtocols own = open;
+        return own != null && own.classes.areRewritten();
+    }
+
+    /** The jars among them. */
+    public static List<JarChecksum> jars() {
+        OwnProtocols own = open;
+        return own == null ? List.of() : List.copyOf(own.jars);
     }
 
     /** The names of these protocols. */
@@ -78,7 +74,7 @@ public final class OwnProtocols implements AutoCloseable {
     /** The last line of a user's protocol in a stack trace; null if there is none. */
     public static @Nullable String lineAtFault(Throwable failure) {
         return Stream.of(failure.getStackTrace())
-                .filter(frame -> LOADER.equals(frame.getClassLoaderName()))
+                .filter(frame -> JavaProtocols.LOADER.equals(frame.getClassLoaderName()))
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName() + " ("
                         + frame.getFileName() + ":" + frame.getLineNumber() + ")")
                 .findFirst()
@@ -121,7 +117,7 @@ public final class OwnProtocols implements AutoCloseable {
         ofJava.forEach(Protocols::remove);
         own.added.removeAll(ofJava);
         try {
-            Objects.requireNonNull(own.classes).close();
+            own.classes.close();
             own.loadClasses();
         } catch (IOException | UnusableProtocolException e) {
             throw new IllegalStateException("what was loaded cannot be loaded again", e);
@@ -134,44 +130,28 @@ public final class OwnProtocols implements AutoCloseable {
             Program program = Program.in(place);
             if (program != null) {
                 add(place, protocolOf(place, program));
-            } else if (found.put(place, classesOf(place)) != null) {
+            } else if (found.stream().anyMatch(other -> other.given().equals(place))) {
                 throw new UnusableProtocolException(place, "it is given twice");
+            } else {
+                Place ofJava = Place.of(place, classesOf(place));
+                found.add(ofJava);
+                jars.addAll(ofJava.checksums());
             }
         }
-        loadClasses();
+        if (!found.isEmpty()) {
+            loadClasses();
+        }
     }
 
     private void loadClasses() throws UnusableProtocolException {
-        List<URL> urls = new ArrayList<>();
-        for (Path folderOrJar : found.values()) {
-            urls.add(url(folderOrJar));
+        for (ProtocolFinder.Found one : classes.load(found, asserts)) {
+            try {
+                Protocols.add(one.protocol());
+            } catch (IllegalArgumentException e) {
+                throw new UnusableProtocolException(one.place(), String.valueOf(e.getMessage()));
+            }
+            added.add(one.protocol());
         }
-        URLClassLoader loader = new URLClassLoader(
-                LOADER, urls.toArray(URL[]::new), OwnProtocols.class.getClassLoader());
-        if (asserts) {
-            loader.setDefaultAssertionStatus(true);
-        }
-        classes = loader;
-        Map<Path, Path> left = new LinkedHashMap<>(found);
-        List<String> names = new ArrayList<>(List.of("dev.anachron."));
-        for (Path place = next(left, names); place != null; place = next(left, names)) {
-            names.addAll(add(place, Objects.requireNonNull(left.remove(place))));
-        }
-        // What is left are the libraries of those protocols. Without any protocol, the first gets
-        // the error.
-        if (!left.isEmpty() && left.size() == found.size()) {
-            Map.Entry<Path, Path> first = left.entrySet().iterator().next();
-            add(first.getKey(), first.getValue());
-        }
-    }
-
-    /** The first place that may hold a protocol, since it refers to one of these names; null if there is none. */
-    private static @Nullable Path next(Map<Path, Path> places, List<String> names) {
-        return places.entrySet().stream()
-                .filter(one -> !LibraryJar.isUnrelated(one.getValue(), names))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(null);
     }
 
     private static ProgramProtocol protocolOf(Path place, Program program)
@@ -217,159 +197,6 @@ public final class OwnProtocols implements AutoCloseable {
         }
     }
 
-    private static URL url(Path place) throws UnusableProtocolException {
-        try {
-            return place.toAbsolutePath().toUri().toURL();
-        } catch (IOException e) {
-            throw new UnusableProtocolException(place, String.valueOf(e.getMessage()));
-        }
-    }
-
-    /** Adds the protocols of a place, and returns the names of all its types that other protocols may extend. */
-    private List<String> add(Path place, Path found) throws UnusableProtocolException {
-        int before = added.size();
-        List<String> types = new ArrayList<>();
-        for (String name : classNames(place, found)) {
-            Class<?> type = load(place, name);
-            if (Protocol.class.isAssignableFrom(type)) {
-                types.add(name);
-                if (!Modifier.isAbstract(type.getModifiers())) {
-                    add(place, type);
-                }
-            }
-        }
-        if (added.size() == before) {
-            Path source = Files.isDirectory(place) ? sourceIn(place) : null;
-            throw new UnusableProtocolException(
-                    place,
-                    source != null
-                            ? "this folder holds sources, and no class of a protocol; expected --with "
-                                    + source
-                            : "no class in it implements " + Protocol.class.getName()
-                                    + " and has a constructor without parameters");
-        }
-        return types;
-    }
-
-    /** The source file of a protocol; null if there is none. */
-    private static @Nullable Path sourceIn(Path folder) throws UnusableProtocolException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(one -> one.toString().endsWith(SOURCE))
-                    .sorted()
-                    .toList()) {
-                if (IMPLEMENTS
-                        .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
-                        .find()) {
-                    return file;
-                }
-            }
-            return null;
-        } catch (IOException | UncheckedIOException e) {
-            throw new UnusableProtocolException(folder, "it cannot be read: " + e.getMessage());
-        }
-    }
-
-    private Class<?> load(Path place, String name) throws UnusableProtocolException {
-        try {
-            return Class.forName(name, false, classes);
-        } catch (UnsupportedClassVersionError e) {
-            throw new UnusableProtocolException(
-                    place,
-                    name + " was compiled for a newer Java than this one ("
-                            + Runtime.version().feature() + "); compile it with --release "
-                            + Runtime.version().feature());
-        } catch (ClassNotFoundException | LinkageError e) {
-            throw new UnusableProtocolException(
-                    place,
-                    name + " cannot be loaded: " + e.getMessage()
-                            + "; is a library missing, or the folder above its packages?");
-        }
-    }
-
-    private void add(Path place, Class<?> type) throws UnusableProtocolException {
-        Constructor<?> constructor;
-        try {
-            constructor = type.getDeclaredConstructor();
-        } catch (NoSuchMethodException e) {
-            return; // another class creates it, or it is a part of one
-        } catch (LinkageError e) {
-            throw new UnusableProtocolException(
-                    place, type.getName() + " needs a class that is not there: " + e.getMessage());
-        }
-        try {
-            constructor.setAccessible(true);
-            Protocol protocol = (Protocol) constructor.newInstance();
-            describe(place, protocol);
-            Protocols.add(protocol);
-            added.add(protocol);
-        } catch (InvocationTargetException e) {
-            throw new UnusableProtocolException(
-                    place, type.getName() + " cannot be made: " + e.getCause());
-        } catch (IllegalArgumentException e) {
-            throw new UnusableProtocolException(place, String.valueOf(e.getMessage()));
-        } catch (ReflectiveOperationException | LinkageError e) {
-            throw new UnusableProtocolException(place, type.getName() + " cannot be made: " + e);
-        }
-    }
-
-    /** Checks that the protocol returns what every command needs. */
-    private static void describe(Path place, Protocol protocol) throws UnusableProtocolException {
-        String type = protocol.getClass().getName();
-        try {
-            Objects.requireNonNull(protocol.name(), "its name() is null");
-            Objects.requireNonNull(protocol.summary(), "its summary() is null");
-            Objects.requireNonNull(protocol.settings(), "its settings() is null")
-                    .forEach(setting ->
-                            Objects.requireNonNull(setting, "one of its settings() is null"));
-        } catch (RuntimeException | LinkageError e) {
-            String line = lineAtFault(e);
-            throw new UnusableProtocolException(
-                    place,
-                    type + " cannot be used: " + (e.getMessage() == null ? e : e.getMessage())
-                            + (line == null ? "" : "\n  in " + line));
-        }
-    }
-
-    /**
-     * The names of classes in alphabetical order, so that protocols are always listed in the same
-     * order.
-     */
-    private static List<String> classNames(Path place, Path found)
-            throws UnusableProtocolException {
-        try {
-            return Files.isDirectory(found) ? inFolder(found) : inJar(found);
-        } catch (ZipException e) {
-            throw new UnusableProtocolException(
-                    place,
-                    "this is no jar; expected one, a folder of classes, a file in Java or a program"
-                            + " (a script begins with #! or ends with .py or .js)");
-        } catch (IOException | UncheckedIOException e) {
-            throw new UnusableProtocolException(place, "it cannot be read: " + e.getMessage());
-        }
-    }
-
-    private static List<String> inFolder(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return names(files.map(file -> folder.relativize(file).toString()));
-        }
-    }
-
-    private static List<String> inJar(Path jar) throws IOException {
-        try (JarFile file = new JarFile(jar.toFile())) {
-            return names(file.stream().map(ZipEntry::getName));
-        }
-    }
-
-    private static List<String> names(Stream<String> files) {
-        return files.filter(file -> file.endsWith(CLASS) && !file.endsWith("-info.class"))
-                .filter(file -> !file.startsWith("META-INF"))
-                .map(file -> file.substring(0, file.length() - CLASS.length())
-                        .replace(File.separatorChar, '.')
-                        .replace('/', '.'))
-                .sorted()
-                .toList();
-    }
-
     @Override
     public void close() {
         added.forEach(Protocols::remove);
@@ -377,9 +204,7 @@ public final class OwnProtocols implements AutoCloseable {
         inUse = List.of();
         namesInUse = List.of();
         try {
-            if (classes != null) {
-                classes.close();
-            }
+            classes.close();
             if (compiled != null) {
                 compiled.close();
             }

@@ -6,6 +6,7 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.load.Loaded;
 import dev.anachron.page.HighlightSelector;
 import dev.anachron.page.PageView;
+import dev.anachron.report.JarChecksum;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
@@ -101,7 +102,9 @@ public final class Runs {
                 report.version(),
                 report.command(),
                 report.commandOfAll(),
-                watched(report.variants()));
+                watched(report.variants()),
+                report.sets(),
+                report.jars());
     }
 
     /**
@@ -167,7 +170,9 @@ public final class Runs {
                 made.version(),
                 made.command(),
                 made.commandOfAll(),
-                variants);
+                variants,
+                List.of(),
+                made.jars());
     }
 
     /**
@@ -184,10 +189,11 @@ public final class Runs {
      *
      * @param commandOfAll the same command without its selection of variants
      */
-    public record Maker(String version, String command, String commandOfAll) {
-        /** With a command that selects no variants. */
+    public record Maker(
+            String version, String command, String commandOfAll, List<JarChecksum> jars) {
+        /** With a command that selects no variants and has no jars. */
         public Maker(String version, String command) {
-            this(version, command, command);
+            this(version, command, command, List.of());
         }
     }
 }

@@ -5,6 +5,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
+import dev.anachron.check.measure.BehindFor;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ReadPolicies;
 import dev.anachron.fault.FaultKind;
@@ -104,7 +105,7 @@ class CatalogueReferenceTest {
     /** What the numbers mean, with the names of those that say the same of one thing. */
     private static Map<String, List<String>> numbers() {
         Map<String, List<String>> numbers = new LinkedHashMap<>();
-        for (Measure measure : Measures.ALL) {
+        for (Measure measure : Measures.with(Measures.ALL, Stream.of(BehindFor.NAME))) {
             Matcher which = WHICH.matcher(measure.summary());
             boolean one = STATISTIC.matcher(measure.name()).matches() && which.matches();
             String meaning = (one ? "Of the " + which.group(1) : measure.summary())

@@ -28,10 +28,14 @@ class FieldTextTest {
 
     @Test
     void anAdapterRenamesTypesAndOmitsFields() {
-        Foreign vote = FieldText.PLAIN
+        FieldText text = FieldText.PLAIN
                 .naming(name -> name.replace("Default", ""))
                 .without("granted")
-                .foreign(new DefaultVote(3, true, Optional.of(TimeUnit.DAYS)));
+                .without("other");
+        Foreign vote = new Foreign(
+                text,
+                new DefaultVote(3, true, Optional.of(TimeUnit.DAYS)),
+                getClass().getClassLoader());
         assertThat(vote.type()).isEqualTo("Vote");
         assertThat(vote.text()).isEqualTo("Vote more=DAYS term=3");
     }
@@ -56,7 +60,18 @@ class FieldTextTest {
     void cyclesAndLongListsEnd() {
         List<Object> cycle = new ArrayList<>();
         cycle.add(new DefaultVote(1, true, cycle));
-        assertThat(text(cycle)).contains("…").hasSizeLessThan(200);
-        assertThat(text(IntStream.range(0, 100).boxed().toList())).endsWith("6, 7 and 92 more]");
+        assertThat(text(cycle)).contains("#").hasSizeLessThan(200);
+        assertThat(text(IntStream.range(0, 100).boxed().toList())).contains("6, 7 and 92 more #");
+    }
+
+    @Test
+    void whatIsShortenedStillCounts() {
+        assertThat(text(List.of(1, 2, 3, 4, 5, 6, 7, 8, 9)))
+                .isNotEqualTo(text(List.of(1, 2, 3, 4, 5, 6, 7, 8, 0)));
+        assertThat(text(nested(7, "a"))).isNotEqualTo(text(nested(7, "b")));
+    }
+
+    private static Object nested(int depth, Object core) {
+        return depth == 0 ? core : new DefaultVote(1, true, nested(depth - 1, core));
     }
 }

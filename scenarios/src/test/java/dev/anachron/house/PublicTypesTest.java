@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * What users compile against stays: the public types in {@code base}, {@code engine}, {@code history}, {@code lab},
+ * What users compile against stays: the public types in {@code base}, {@code engine}, {@code history}, {@code host}, {@code lab},
  * {@code scenario} and {@code spi}. A file keeps their signatures. New ones may come, but none may go, and no interface that users implement may ask for more.
  *
  * <p>{@code -Danachron.golden=rewrite} adds the new ones to the file, and takes out those that are gone: only when a
@@ -53,6 +53,7 @@ class PublicTypesTest {
                         "dev.anachron.base",
                         "dev.anachron.engine",
                         "dev.anachron.history",
+                        "dev.anachron.host",
                         "dev.anachron.lab",
                         "dev.anachron.scenario",
                         "dev.anachron.spi")) {

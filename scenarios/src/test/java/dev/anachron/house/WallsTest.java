@@ -44,7 +44,7 @@ class WallsTest {
     private static final String[] REPORTS =
             packages("codec report picture player page store result export sweep");
     private static final String[] SCENARIOS =
-            packages("text load library program histories run lab host cli browser wasm");
+            packages("text load library program histories run lab host rewrite cli browser wasm");
 
     private static final JavaClasses HOUSE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -64,7 +64,7 @@ class WallsTest {
                 "guest,    nothing",
                 "spi,      base",
                 "protocol, base spi",
-                "host,     base spi",
+                "host,     base spi rewrite",
                 "network,  base spi",
                 "storage,  base",
                 "history,  base",

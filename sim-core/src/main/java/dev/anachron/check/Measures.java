@@ -2,6 +2,7 @@ package dev.anachron.check;
 
 import dev.anachron.check.measure.Aborts;
 import dev.anachron.check.measure.Availability;
+import dev.anachron.check.measure.BehindFor;
 import dev.anachron.check.measure.BelatedWrites;
 import dev.anachron.check.measure.ConvergedAfter;
 import dev.anachron.check.measure.Delta;
@@ -86,8 +87,9 @@ public final class Measures {
     /** What the names ask for beyond those that are known. */
     public static Stream<Measure> beyond(List<Measure> known, Stream<String> names) {
         return names.distinct()
-                .flatMap(name -> FreshReads.named(name).stream())
-                .map(Measure.class::cast)
+                .<Measure>flatMap(name -> name.equals(BehindFor.NAME)
+                        ? Stream.of(new BehindFor())
+                        : FreshReads.named(name).stream())
                 .filter(measure -> !known.contains(measure));
     }
 

@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.network.Fate;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Disturbance.Effect;
+import dev.anachron.trace.LogLine;
 import dev.anachron.trace.Reason;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,8 +16,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the causes that a run with a whole trace needs: the faults behind late messages, and the reasons that nodes give. */
+/** Keeps the causes that a run with a whole trace needs: the faults behind late messages, and the reasons and logs of nodes. */
 final class CauseRecorder {
+    /** The log is in memory, unlike the events of a long run. */
+    private static final int LOG_LINES = 100_000;
+
+    private static final int LINE_LENGTH = 1_000;
+
+    private final List<LogLine> log = new ArrayList<>();
+
     /** By the id of a message under way, what its next delivery has met. */
     private final SortedMap<Long, Disturbance> underWay = new TreeMap<>();
 
@@ -61,6 +69,25 @@ final class CauseRecorder {
                 kind,
                 party,
                 clauses.computeIfAbsent(why.prose(), clause -> clause)));
+    }
+
+    void log(LogLine line) {
+        String text = line.text();
+        if (log.size() == LOG_LINES) {
+            text = "Later lines of all nodes are not kept: a run keeps " + LOG_LINES + ".";
+        } else if (log.size() > LOG_LINES) {
+            return;
+        } else if (text.length() > LINE_LENGTH) {
+            int end = Character.isLowSurrogate(text.charAt(LINE_LENGTH))
+                    ? LINE_LENGTH - 1
+                    : LINE_LENGTH;
+            text = text.substring(0, end) + "…";
+        }
+        log.add(new LogLine(line.atNanos(), line.node(), line.cause(), line.level(), text));
+    }
+
+    List<LogLine> log() {
+        return Collections.unmodifiableList(log);
     }
 
     SortedMap<Long, Disturbance> underWay() {

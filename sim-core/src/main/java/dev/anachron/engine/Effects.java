@@ -193,6 +193,20 @@ final class Effects implements Outbox {
         explain(Reason.Kind.WAITS, asker, what);
     }
 
+    @Override
+    public void log(String level, String text) {
+        need(level, "level");
+        need(text, "line");
+        if (process != null) {
+            process.log(level, text);
+        }
+    }
+
+    @Override
+    public boolean keepsLog() {
+        return process != null && process.keepsLog();
+    }
+
     private void explain(Reason.Kind kind, NodeId asker, Described why) {
         need(asker, "node or client that asked");
         need(why, "reason");

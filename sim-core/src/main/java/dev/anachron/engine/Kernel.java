@@ -179,8 +179,8 @@ final class Kernel implements FaultCounters {
                 others.isEmpty() ? protocol.finalState(disks.nodes()) : null,
                 causes == null ? new TreeMap<>() : causes.underWay(),
                 exceptions);
-        return run.with(
-                run.trace().with(aftermath).with(causes == null ? List.of() : causes.reasons()));
+        Trace ended = run.trace().with(aftermath);
+        return run.with(causes == null ? ended : ended.with(causes.reasons(), causes.log()));
     }
 
     /** The time that the run has reached. */

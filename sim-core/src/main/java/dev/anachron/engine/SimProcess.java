@@ -15,6 +15,7 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
 import dev.anachron.storage.Disk;
 import dev.anachron.trace.Disturbance.Effect;
+import dev.anachron.trace.LogLine;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
@@ -339,6 +340,16 @@ final class SimProcess {
     void explain(Reason.Kind kind, NodeId party, Described why) {
         if (recorder.causes != null) {
             recorder.causes.reason(loop.nowNanos(), id, recorder.cause(), kind, party, why);
+        }
+    }
+
+    boolean keepsLog() {
+        return recorder.causes != null;
+    }
+
+    void log(String level, String text) {
+        if (recorder.causes != null) {
+            recorder.causes.log(new LogLine(loop.nowNanos(), id, recorder.cause(), level, text));
         }
     }
 

@@ -47,4 +47,16 @@ public interface Outbox {
      * @param what such as {@code a majority of the acceptors}
      */
     default void waits(NodeId asker, Described what) {}
+
+    /**
+     * Writes a line into the node's log, for the trace and the page. It changes no hash.
+     *
+     * @param level such as {@code info}, {@code warn} or {@code error}
+     */
+    default void log(String level, String text) {}
+
+    /** Whether this run keeps logs; sweeps and hunts do not. The answer must change nothing but the log. */
+    default boolean keepsLog() {
+        return false;
+    }
 }

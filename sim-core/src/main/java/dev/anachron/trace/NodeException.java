@@ -30,6 +30,7 @@ public record NodeException(
             "dev.anachron.base.",
             "dev.anachron.spi.",
             "dev.anachron.host.",
+            "dev.anachron.rewrite.",
             "dev.anachron.engine.");
 
     public static NodeException of(long atNanos, NodeId node, String doing, Throwable thrown) {

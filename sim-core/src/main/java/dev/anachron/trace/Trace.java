@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param visibility the times that a continuation of the run measured; empty if there was none
  * @param aftermath the data on disks at the end, and the traitors
  * @param reasons why nodes refused or waited, in the order of time; empty unless all events were kept
+ * @param log the lines that nodes logged, likewise
  */
 public record Trace(
         Events events,
@@ -28,7 +29,8 @@ public record Trace(
         Shards shards,
         Visibility visibility,
         Aftermath aftermath,
-        List<Reason> reasons) {
+        List<Reason> reasons,
+        List<LogLine> log) {
     /** For a history without a trace. */
     public static final Trace NONE = new Trace(List.of(), "");
 
@@ -37,7 +39,7 @@ public record Trace(
     /** A trace whose nodes gave no reasons. */
     public Trace(
             Events events, String hash, Shards shards, Visibility visibility, Aftermath aftermath) {
-        this(events, hash, shards, visibility, aftermath, List.of());
+        this(events, hash, shards, visibility, aftermath, List.of(), List.of());
     }
 
     /** A trace without traitors and with all nodes up at the end. */
@@ -55,17 +57,17 @@ public record Trace(
 
     /** The same trace with these measurements. */
     public Trace with(Visibility measured) {
-        return new Trace(events, hash, shards, measured, aftermath, reasons);
+        return new Trace(events, hash, shards, measured, aftermath, reasons, log);
     }
 
     /** The same trace with this state at the end. */
     public Trace with(Aftermath found) {
-        return new Trace(events, hash, shards, visibility, found, reasons);
+        return new Trace(events, hash, shards, visibility, found, reasons, log);
     }
 
-    /** The same trace with these reasons. */
-    public Trace with(List<Reason> given) {
-        return new Trace(events, hash, shards, visibility, aftermath, given);
+    /** The same trace with these words of its nodes. */
+    public Trace with(List<Reason> given, List<LogLine> logged) {
+        return new Trace(events, hash, shards, visibility, aftermath, given, logged);
     }
 
     /** A trace that has only a hash, since its events were not kept. */
@@ -87,6 +89,9 @@ public record Trace(
                 near,
                 reasons.stream()
                         .filter(reason -> !shards.isElsewhere(reason.node(), shard))
+                        .toList(),
+                log.stream()
+                        .filter(line -> !shards.isElsewhere(line.node(), shard))
                         .toList());
     }
 

@@ -158,8 +158,10 @@ final class Contents {
         try {
             field.setAccessible(true);
         } catch (InaccessibleObjectException e) {
-            throw new IllegalStateException(
-                    "nobody can look into a " + field.getDeclaringClass().getName(), e);
+            throw new UnexplorableException(
+                    "it compares the states of nodes field by field, and Java hides those of a "
+                            + field.getDeclaringClass().getName()
+                            + "; 'anachron hunt' has no such limit");
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.anachron.run.explore;
 
 import dev.anachron.base.Shards;
 import dev.anachron.check.invariant.Guard.Breach;
+import dev.anachron.library.OwnProtocols;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.scenario.Setup;
 
@@ -39,6 +40,12 @@ public final class Explorer {
             throw new UnexplorableException(
                     "its nodes are processes, which cannot be put back to an"
                             + " earlier state; expected a protocol in Java");
+        }
+        if (OwnProtocols.hostLibrary()
+                && OwnProtocols.namesInUse().contains(setup.cluster().protocol().name())) {
+            throw new UnexplorableException(
+                    "its nodes host a library, whose tasks, futures and clock readings cannot be compared"
+                            + " between states; 'anachron hunt' tries its faults instead");
         }
         Shards shards = setup.cluster().shards();
         if (shards.divided() || !shards.routers().isEmpty()) {

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -36,7 +37,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs a scenario in a new Java process. Its locale, time zone, encoding and current folder are
- * unusual, to find programs that depend on them.
+ * unusual, to find programs that depend on them. For a user's protocol it also has other identity hash codes than this
+ * process, and the opposite order of {@code Set.of}.
  *
  * <p>The new process reads {@code scenario.yaml}. For each variant it writes a summary: the hash,
  * then the number of draws and the name of each random stream, and an empty line. Then it waits.
@@ -48,6 +50,10 @@ public final class FreshRun implements AutoCloseable {
     private static final String TRACE = "trace";
     private static final String FAILED = "failed: ";
     private static final String NEXT = "next";
+    private static final String NUMBER = "anachron.process";
+
+    /** Every second Java has the other order, so this many fail only in a Java that does not vary it. */
+    private static final int STARTS = 20;
 
     /** Loads the scenario's file. Tests can replace this to add a protocol. */
     public interface Loader {
@@ -71,11 +77,31 @@ public final class FreshRun implements AutoCloseable {
      * Starts the process.
      *
      * @param main its main class, whose main method calls {@link #serve}
+     * @param number differs for each process, from 1
      */
-    static FreshRun start(Loaded loaded, Class<?> main) throws IOException, CannotWriteException {
+    static FreshRun start(Loaded loaded, Class<?> main, int number)
+            throws IOException, CannotWriteException {
+        boolean greets = main == FreshRun.class && !OwnProtocols.inUse().isEmpty();
+        for (int start = 1; ; start++) {
+            FreshRun fresh = begin(loaded, main, number);
+            if (!greets || !fresh.answer().equals(orderOfSets()) || start == STARTS) {
+                fresh.wishes.print(greets ? NEXT + "\n" : "");
+                return fresh;
+            }
+            fresh.close();
+        }
+    }
+
+    /** Java chooses it at its start (java.util.ImmutableCollections, REVERSE). */
+    private static String orderOfSets() {
+        return Set.of(1, 2).toString();
+    }
+
+    private static FreshRun begin(Loaded loaded, Class<?> main, int number)
+            throws IOException, CannotWriteException {
         Path elsewhere = elsewhere();
         Files.writeString(elsewhere.resolve(SCENARIO), loaded.resolvedYaml());
-        Process process = new ProcessBuilder(command(main))
+        Process process = new ProcessBuilder(command(main, number))
                 .directory(elsewhere.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
@@ -91,13 +117,16 @@ public final class FreshRun implements AutoCloseable {
         }
     }
 
-    private static List<String> command(Class<?> main) {
+    private static List<String> command(Class<?> main, int number) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                OwnProtocols.hostLibrary() ? "-XX:TieredStopAtLevel=1" : "-XX:+TieredCompilation",
                 "-Duser.language=tr",
                 "-Duser.country=TR",
                 "-Duser.timezone=Pacific/Chatham",
                 "-Dfile.encoding=ISO-8859-9",
+                "-D" + NUMBER + "=" + number,
                 "-cp",
                 absoluteClassPath(),
                 main.getName()));
@@ -163,6 +192,17 @@ public final class FreshRun implements AutoCloseable {
      * @param args the places of the user's protocols
      */
     public static void main(String[] args) throws Exception {
+        if (args.length > 0) {
+            System.out.println(orderOfSets());
+            if (System.in.readNBytes(NEXT.length() + 1).length == 0) {
+                return;
+            }
+            // HotSpot gives each process the same series of identity hash codes, so some are
+            // skipped.
+            Stream.generate(Object::new)
+                    .limit(Integer.getInteger(NUMBER, 1))
+                    .forEach(System::identityHashCode);
+        }
         OwnProtocols own = OwnProtocols.from(Stream.of(args).map(Path::of).toList());
         serve(source -> ScenarioLoader.load(source, Overrides.NONE).scenario());
         own.close();

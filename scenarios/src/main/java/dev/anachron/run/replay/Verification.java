@@ -1,6 +1,7 @@
 package dev.anachron.run.replay;
 
 import dev.anachron.engine.Simulation;
+import dev.anachron.library.OwnProtocols;
 import dev.anachron.load.Loaded;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.DamagedResultException;
@@ -17,15 +18,23 @@ import java.util.Optional;
 
 /**
  * Runs each variant of a scenario three times, the third time in a new Java process, and compares
- * the hashes. Traces are read only if hashes differ. One variant is kept in memory at a time.
+ * the hashes. A hosted library gets more processes, since two objects in a hash table swap places only in every second one.
+ * Traces are read only if hashes differ. One variant is kept in memory at a time.
  */
 public final class Verification {
-    private final Scenario scenario;
-    private final FreshRun fresh;
+    private static final int PROCESSES_FOR_LIBRARIES = 8;
 
-    private Verification(Scenario scenario, FreshRun fresh) {
+    private final Scenario scenario;
+    private final List<FreshRun> processes;
+
+    private Verification(Scenario scenario, List<FreshRun> processes) {
         this.scenario = scenario;
-        this.fresh = fresh;
+        this.processes = processes;
+    }
+
+    /** The number of new Java processes. */
+    public static int processes() {
+        return OwnProtocols.hostLibrary() ? PROCESSES_FOR_LIBRARIES : 1;
     }
 
     /**
@@ -64,8 +73,16 @@ public final class Verification {
      */
     public static List<Compared> of(Loaded loaded, Class<?> main, Progress progress)
             throws IOException, DamagedResultException, CannotWriteException {
-        try (FreshRun fresh = FreshRun.start(loaded, main)) {
-            return new Verification(loaded.scenario(), fresh).all(progress);
+        List<FreshRun> processes = new ArrayList<>();
+        try {
+            while (processes.size() < processes()) {
+                processes.add(FreshRun.start(loaded, main, processes.size() + 1));
+            }
+            return new Verification(loaded.scenario(), processes).all(progress);
+        } finally {
+            for (FreshRun fresh : processes) {
+                fresh.close();
+            }
         }
     }
 
@@ -97,10 +114,12 @@ public final class Verification {
     private Compared compare(Simulated first, TraceStores stores)
             throws IOException, DamagedResultException, CannotWriteException {
         Account account = Account.of(first);
-        Optional<Difference> here = again(first, account, stores);
-        Optional<Difference> there = fresh(first, account);
-        return new Compared(
-                first.variant().name(), account.hash(), here.isPresent() ? here : there);
+        Optional<Difference> difference = again(first, account, stores);
+        for (FreshRun fresh : processes) {
+            Optional<Difference> there = fresh(fresh, first, account);
+            difference = difference.or(() -> there);
+        }
+        return new Compared(first.variant().name(), account.hash(), difference);
     }
 
     private Optional<Difference> again(Simulated first, Account account, TraceStores stores)
@@ -113,7 +132,7 @@ public final class Verification {
                         first, account, true, other, TraceLines.of(again.run().trace())));
     }
 
-    private Optional<Difference> fresh(Simulated first, Account account)
+    private Optional<Difference> fresh(FreshRun fresh, Simulated first, Account account)
             throws IOException, DamagedResultException, CannotWriteException {
         Account other = fresh.account();
         Optional<Difference> difference = Optional.empty();

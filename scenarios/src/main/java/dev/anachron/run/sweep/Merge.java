@@ -51,7 +51,8 @@ public final class Merge {
                                 + folder + ", and " + design.version() + " made " + folders.get(0)
                                 + "; expected parts of one version, since runs may differ between versions");
             }
-            if (!part.design().whole().equals(design)
+            design = design.withJarsOf(part.design());
+            if (!part.design().whole().isLike(design)
                     || part.design().part().of() != first.design().part().of()) {
                 throw new CannotWriteException(folder + " and " + folders.get(0)
                         + " are no parts of the same sweep: " + part.design().command() + " and "

@@ -1,0 +1,52 @@
+package dev.anachron.check.measure;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Measure;
+import dev.anachron.trace.AppliedEntries;
+import dev.anachron.trace.TraceEvent;
+
+/** For how long a node has not caught up when the run ends. It is measured only where a scenario names it. */
+public record BehindFor() implements Measure {
+    public static final String NAME = "behind-for";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String summary() {
+        return "For how long after the last fault a running node has lacked an entry that another had applied, when the run ends, in milliseconds. It is measured only if `expect` names it.";
+    }
+
+    @Override
+    public String unit() {
+        return "ms";
+    }
+
+    @Override
+    public double measure(Dossier run) {
+        long calmNanos = run.trace().lastFaultNanos().orElse(0);
+        long endNanos = run.trace().events().endNanos();
+        double longest = Double.NaN;
+        for (Dossier part : run.parts()) {
+            AppliedEntries entries = new AppliedEntries();
+            part.trace().of(TraceEvent.Insight.class).forEach(event -> {
+                if (event instanceof TraceEvent.Noted noted) {
+                    entries.noted(noted.atNanos(), noted.node(), noted.fact());
+                } else if (event instanceof TraceEvent.ProcessChanged changed) {
+                    entries.processChanged(changed.node(), changed.change());
+                }
+            });
+            AppliedEntries.Behind behind = entries.behind();
+            double millis = behind == null
+                    ? 0
+                    : SimTime.toMillis(endNanos - Math.max(calmNanos, behind.sinceNanos()));
+            if (!entries.isEmpty() && (Double.isNaN(longest) || millis > longest)) {
+                longest = millis;
+            }
+        }
+        return longest;
+    }
+}
