@@ -16,7 +16,9 @@ import dev.anachron.sweep.Design.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -127,15 +129,43 @@ final class HuntCommand implements Callable<Integer> {
                 new HuntProgress(terminal(), budget, folder(root, scenario, variant, 1))) {
             Hunt.Result result = hunt.run(
                     scenario.seed(), budget, machines.engine, machines.master, jobs, progress);
-            progress.found(result.sightings());
-            if (result.sightings().isEmpty() || hunting.all) {
-                text.tried(result);
+            List<Sighting> all = Stream.concat(
+                            result.sightings().stream(), result.lookalikes().stream())
+                    .toList();
+            progress.found(all);
+            if (all.isEmpty() || hunting.all) {
+                text.tried(result.tried(), result.sightings().size());
             }
-            int number = 0;
-            for (Sighting sighting : result.sightings()) {
-                text.found(sighting);
-                report(hunt, sighting, folder(root, scenario, variant, ++number), progress, text);
+            List<Sighting> reported = new ArrayList<>();
+            for (Sighting sighting : all) {
+                boolean lookalike = result.lookalikes().contains(sighting);
+                if (!lookalike) {
+                    text.found(sighting);
+                }
+                Draft smallest = lookalike && reported.stream().anyMatch(sighting::repeats)
+                        ? null
+                        : smallest(hunt, sighting, progress);
+                // Its other kinds of faults may prove needless.
+                if (smallest == null
+                        || (lookalike
+                                && reported.stream()
+                                        .anyMatch(sighting.reducedTo(smallest)::repeats))) {
+                    progress.written(sighting);
+                    continue;
+                }
+                if (lookalike) {
+                    text.foundAgain(sighting);
+                }
+                reported.add(sighting.reducedTo(smallest));
+                report(
+                        hunt,
+                        sighting,
+                        smallest,
+                        folder(root, scenario, variant, reported.size()),
+                        progress,
+                        text);
             }
+            int number = reported.size();
             Path unused = folder(root, scenario, variant, number + 1);
             if ((number == 0 || hunting.all) && isResult(unused)) {
                 text.earlier(unused);
@@ -144,13 +174,21 @@ final class HuntCommand implements Callable<Integer> {
         }
     }
 
-    private void report(
-            Hunt hunt, Sighting sighting, Path folder, HuntProgress progress, HuntText text)
-            throws Exception {
-        Draft smallest = hunt.smallest(
+    private Draft smallest(Hunt hunt, Sighting sighting, HuntProgress progress) {
+        return hunt.smallest(
                 sighting,
                 jobs == null ? Runtime.getRuntime().availableProcessors() : jobs,
                 (runs, yaml) -> progress.shrunk(sighting, runs, yaml));
+    }
+
+    private void report(
+            Hunt hunt,
+            Sighting sighting,
+            Draft smallest,
+            Path folder,
+            HuntProgress progress,
+            HuntText text)
+            throws Exception {
         try (TraceStores stores = TraceStores.temporary()) {
             Optional<Specimen> told = hunt.told(sighting, smallest, stores);
             if (told.isPresent()) {

@@ -48,9 +48,7 @@ record HuntText(Terminal terminal) {
         terminal.out().println(folder + " is from an earlier hunt.");
     }
 
-    void tried(Hunt.Result result) {
-        Tried tried = result.tried();
-        int findings = result.sightings().size();
+    void tried(Tried tried, int findings) {
         line((findings == 0 ? "No finding" : findings == 1 ? "1 finding" : findings + " findings")
                 + " in " + count(tried.runs()) + (tried.runs() == 1 ? " run." : " runs.")
                 + (findings == 0 && tried.runs() < FEW_RUNS
@@ -83,6 +81,13 @@ record HuntText(Terminal terminal) {
         line("");
         line("Found in run " + count(sighting.run()) + ": " + sighting.symptom().title() + ".");
         terminal.out().flush();
+    }
+
+    void foundAgain(Sighting sighting) {
+        line("");
+        line("Also in run " + count(sighting.run()) + ": " + sighting.symptom().title() + ".");
+        line(
+                "It needs other kinds of faults than the findings above, so it may have another cause.");
     }
 
     void smallest(Specimen specimen, Path folder) {

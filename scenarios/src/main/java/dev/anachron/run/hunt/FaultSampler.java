@@ -25,6 +25,14 @@ record FaultSampler(Stage stage, Vocabulary vocabulary, RandomStream random) {
     Experiment fresh() {
         TimeScales scales = stage.scales();
         long fromNanos = random.chance(0.5) ? 0 : random.between(0, 2 * scales.timeoutNanos());
+        RandomStream ofLeaders = random.child("leaders");
+        if (LeaderChanges.arePossible(stage, vocabulary) && ofLeaders.chance(0.4)) {
+            return new Experiment(
+                    stage,
+                    ofLeaders.between(1, 999_999),
+                    new LeaderChanges(stage, ofLeaders).strikes(fromNanos),
+                    Times.moment(fromNanos + 8 * scales.timeoutNanos(), scales.latencyNanos()));
+        }
         return drawn(
                 random.between(1, 999_999),
                 List.of(),

@@ -57,8 +57,9 @@ public final class Hunt {
      * The result of a hunt.
      *
      * @param sightings the first run for each cause
+     * @param lookalikes runs that may share a cause with one of those, but had other kinds of faults
      */
-    public record Result(Tried tried, List<Sighting> sightings) {}
+    public record Result(Tried tried, List<Sighting> sightings, List<Sighting> lookalikes) {}
 
     /**
      * Prepares a hunt, with a few calm runs.
@@ -125,6 +126,7 @@ public final class Hunt {
         rounds.watchedBy(watcher);
         Tried tried = new Tried();
         List<Sighting> causes = new ArrayList<>();
+        List<Sighting> lookalikes = new ArrayList<>();
         List<Sighting> all = new ArrayList<>();
         try (Engine.Crew<Round, Round.Result> crew = engine.crew(rounds, master, jobs)) {
             new InOrder<>(crew.jobs(), new Schedule(seed, budget, rounds, crew))
@@ -133,10 +135,13 @@ public final class Hunt {
                         for (Sighting sighting : result.sightings()) {
                             if (all.stream().noneMatch(sighting::sharesCauseWith)) {
                                 causes.add(sighting);
+                            } else if (all.stream().noneMatch(sighting::repeats)) {
+                                lookalikes.add(sighting);
                             }
                             if (all.stream()
                                     .noneMatch(known -> known.symptom().isLike(sighting.symptom())
-                                            && known.broken().equals(sighting.broken()))) {
+                                            && known.broken().equals(sighting.broken())
+                                            && known.suffered().equals(sighting.suffered()))) {
                                 all.add(sighting);
                             }
                         }
@@ -149,7 +154,7 @@ public final class Hunt {
         } finally {
             rounds.end();
         }
-        return new Result(tried, causes);
+        return new Result(tried, causes, lookalikes);
     }
 
     /** The rounds of one part in their order. A round after the end of the budget has no runs. */

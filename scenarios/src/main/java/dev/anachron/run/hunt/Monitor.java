@@ -82,6 +82,7 @@ final class Monitor implements Observer {
     @Override
     public void noted(long atNanos, NodeId party, Fact fact) {
         guard(party, new TraceEvent.Noted(atNanos, party, fact));
+        recovery.noted(atNanos, party, fact);
         if (coverage != null) {
             coverage.vocabulary.add(Cue.of(fact));
             if (state.noted(party, fact)) {
@@ -121,6 +122,7 @@ final class Monitor implements Observer {
     public void processChanged(
             long atNanos, NodeId party, TraceEvent.ProcessChanged.Change change) {
         guard(party, new TraceEvent.ProcessChanged(atNanos, party, change));
+        recovery.processChanged(party, change);
         if (coverage != null && change == TraceEvent.ProcessChanged.Change.RESTARTED) {
             coverage.vocabulary.add(Cue.RESTART);
         }

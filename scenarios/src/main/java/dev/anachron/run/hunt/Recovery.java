@@ -11,7 +11,10 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.AppliedEntries;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +51,11 @@ final class Recovery {
     private final List<Kind> kinds;
     private long calmNanos;
 
+    /** Stays empty unless every node must catch up. */
+    private final AppliedEntries entries = new AppliedEntries();
+
+    private final boolean catchesUp;
+
     /** Operations that read, or those that change something. */
     private static final class Kind {
         final boolean reads;
@@ -80,6 +88,12 @@ final class Recovery {
         for (int i = 0; i < setup.faults().size(); i++) {
             forGood.set(i, isForGood(setup.faults().get(i)));
         }
+        this.catchesUp = !kinds.isEmpty()
+                && forGood.isEmpty()
+                && Demands.liveness(setup).catchesUp()
+                && !setup.cluster().shards().divided()
+                && setup.faults().stream()
+                        .noneMatch(one -> one.fault().type() == FaultType.REMOVAL);
     }
 
     /** Whether a client keeps asking, can find a leader, and has the time to ask every node if it asks again at all. */
@@ -116,6 +130,16 @@ final class Recovery {
             kind.served = false;
             kind.attempts = 0;
         }
+    }
+
+    void noted(long atNanos, NodeId node, Fact fact) {
+        if (catchesUp) {
+            entries.noted(atNanos, node, fact);
+        }
+    }
+
+    void processChanged(NodeId node, TraceEvent.ProcessChanged.Change change) {
+        entries.processChanged(node, change);
     }
 
     /** A node has set a longer timer than usual. What faults have made of a time-out is allowed for. */
@@ -164,7 +188,13 @@ final class Recovery {
                 return false;
             }
         }
-        return true;
+        return behind() == null;
+    }
+
+    /** A node that has applied nothing of what was new after the last fault; null if there is none. */
+    private AppliedEntries.@Nullable Behind behind() {
+        AppliedEntries.Behind behind = entries.behind();
+        return behind == null || entries.firstNanos(behind.entry() - 1) > calmNanos ? null : behind;
     }
 
     /** The stall at this moment; null if there is none. */
@@ -174,8 +204,21 @@ final class Recovery {
                 .filter(kind -> !kind.served
                         && (kind.attempts >= ATTEMPTS || (kind.attempts == 0 && kind.open > 0)))
                 .toList();
-        if (!isOverdue(nowNanos) || stalled.isEmpty()) {
+        if (!isOverdue(nowNanos)) {
             return null;
+        }
+        if (stalled.isEmpty()) {
+            AppliedEntries.Behind behind = behind();
+            return behind == null || nowNanos - behind.sinceNanos() < quietNanos / 2
+                    ? null
+                    : new Symptom(
+                            Symptom.Kind.LAG,
+                            Scope.LIVENESS,
+                            "",
+                            behind.node() + " has not applied entry " + behind.entry() + " in the "
+                                    + SimTime.span(quietNanos) + " after "
+                                    + SimTime.moment(calmNanos)
+                                    + ", although all nodes were up and connected.");
         }
         String what = stalled.size() > 1 ? "operation" : stalled.get(0).reads ? "read" : "change";
         return new Symptom(

@@ -2,6 +2,7 @@ package dev.anachron.run.hunt;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.NoExceptions;
+import dev.anachron.check.measure.BehindFor;
 import dev.anachron.fault.Fault;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
@@ -45,6 +46,7 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
                                 .orElse("violated"));
             case EXCEPTION -> named.withText("expect." + NoExceptions.NAME, "violated");
             case STALL -> stalling(named, RECOVERY, subject);
+            case LAG -> stalling(named, BehindFor.NAME, subject);
             case ABORT -> named;
         };
     }
@@ -70,12 +72,13 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
                         draft,
                         first,
                         test,
-                        new Shrink.Budget(
-                                symptom.kind() == Symptom.Kind.STALL ? STALL_RUNS : RUNS,
-                                PATIENCE_NANOS,
-                                jobs),
+                        new Shrink.Budget(isOfLiveness() ? STALL_RUNS : RUNS, PATIENCE_NANOS, jobs),
                         watcher)
                 .yaml());
+    }
+
+    private boolean isOfLiveness() {
+        return symptom.kind() == Symptom.Kind.STALL || symptom.kind() == Symptom.Kind.LAG;
     }
 
     private boolean fails(Setup setup, long seed) {
@@ -101,7 +104,7 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
                 .filter(Recovery::isForGood)
                 .map(PlannedFault::fault)
                 .toList();
-        boolean stall = symptom.kind() == Symptom.Kind.STALL;
+        boolean stall = isOfLiveness();
         return setup.cluster().settings().equals(first.cluster().settings())
                 && setup.network()
                         .topology()
@@ -119,6 +122,7 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
             case VIOLATION -> Optional.of(Specimen.told(draft, symptom.subject(), stores));
             case EXCEPTION -> Optional.of(Specimen.told(draft, NoExceptions.NAME, stores));
             case STALL -> Optional.of(stall(stores));
+            case LAG -> Optional.of(withReason(stores));
             case ABORT -> Optional.empty();
         };
     }
@@ -129,6 +133,10 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
         if (!Specimen.of(outage, stores).judged().limits().isEmpty()) {
             return Specimen.told(outage, OUTAGE, stores);
         }
+        return withReason(stores);
+    }
+
+    private Specimen withReason(TraceStores stores) throws InvalidScenarioException {
         Symptom own = new Oracle(subject)
                 .judge(draft.setup().orElseThrow(), Long.parseLong(draft.text("seed")), null)
                 .symptom();

@@ -7,6 +7,7 @@ import dev.anachron.load.Draft;
 import dev.anachron.scenario.Setup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -85,21 +86,25 @@ final class Search {
         Oracle.Outcome outcome = oracle.judge(setup, experiment.seed(), coverage);
         tried.add(experiment, outcome);
         Symptom symptom = outcome.symptom();
-        if (symptom == null
-                || sightings.stream().anyMatch(known -> known.symptom().isLike(symptom))) {
+        if (symptom == null) {
             return null;
         }
         Run run = outcome.run();
         long endNanos = run == null ? setup.durationNanos() : run.simulatedNanos();
+        Draft cut = cut(draft, setup, endNanos);
+        Sighting bare = new Sighting(0, symptom, "", List.of(), Set.of()).reducedTo(cut);
+        if (sightings.stream().anyMatch(bare::repeats)) {
+            return null;
+        }
         List<String> broken = subject.scope.all() && run != null
                 ? oracle.broken(setup.lasting(endNanos + subject.quietNanos()), experiment.seed())
                 : List.of();
         return new Sighting(
                 round.first() + tried.runs(),
                 symptom,
-                Reduction.expecting(cut(draft, setup, endNanos), symptom, subject)
-                        .yaml(),
-                broken);
+                Reduction.expecting(cut, symptom, subject).yaml(),
+                broken,
+                bare.suffered());
     }
 
     /** The scenario up to a moment. */
@@ -137,6 +142,7 @@ final class Search {
                                 round.first() + tried.runs() + 1,
                                 Symptom.abort(why),
                                 experiment.draft(subject).yaml(),
-                                List.of())));
+                                List.of(),
+                                Set.of())));
     }
 }

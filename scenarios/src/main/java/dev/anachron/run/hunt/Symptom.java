@@ -21,6 +21,8 @@ public record Symptom(Kind kind, String subject, String line, String reason)
         VIOLATION,
         /** A healthy cluster did not serve. */
         STALL,
+        /** A node of a healthy cluster did not catch up. */
+        LAG,
         /** A node threw an exception. */
         EXCEPTION,
         /** The simulation could not go on, so there is no run to show. */
@@ -51,6 +53,7 @@ public record Symptom(Kind kind, String subject, String line, String reason)
         return switch (kind) {
             case VIOLATION -> subject + " is violated";
             case STALL -> "the cluster does not serve again";
+            case LAG -> "a node does not catch up";
             case EXCEPTION -> subject + (line.isEmpty() ? "" : " in " + line);
             case ABORT -> "the simulation cannot go on";
         };

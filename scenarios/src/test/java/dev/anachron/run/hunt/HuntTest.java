@@ -2,15 +2,26 @@ package dev.anachron.run.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.load.Draft;
+import dev.anachron.load.section.Catalogues;
+import dev.anachron.protocol.raft.RaftProtocol;
 import dev.anachron.run.cause.Specimen;
 import dev.anachron.run.sweep.Elsewhere;
 import dev.anachron.run.sweep.Engine;
 import dev.anachron.run.sweep.ThisMachine;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Liveness;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Node;
+import dev.anachron.spi.NodeContext;
+import dev.anachron.spi.Outbox;
+import dev.anachron.spi.Protocol;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design.Part;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -173,9 +184,65 @@ class HuntTest {
     @Test
     void theSymptomsOfOneMistakeAreOneFinding() throws Exception {
         Scope all = new Scope(List.of(), List.of(), List.of(), List.of(), Map.of(), true);
-        assertThat(run(scenario("raft", "bugs: [skip-consistency-check]"), all, 100)
-                        .sightings())
-                .hasSize(1);
+        Hunt.Result result = run(scenario("raft", "bugs: [skip-consistency-check]"), all, 100);
+        assertThat(result.sightings()).hasSize(1);
+        assertThat(result.lookalikes())
+                .isNotEmpty()
+                .extracting(Sighting::suffered)
+                .doesNotHaveDuplicates()
+                .doesNotContain(result.sightings().get(0).suffered());
+    }
+
+    /** Raft, except that n3 takes no more entries once it has restarted. */
+    private static Protocol deafAfterRestart(boolean deaf) {
+        Protocol raft = new RaftProtocol();
+        return (Protocol) Proxy.newProxyInstance(
+                Protocol.class.getClassLoader(),
+                new Class<?>[] {Protocol.class},
+                (self, method, arguments) -> {
+                    Object result = method.invoke(raft, arguments);
+                    if (result instanceof Node
+                            && deaf
+                            && arguments[0] instanceof NodeContext context
+                            && context.self().name().equals("n3")
+                            && !context.saved().isEmpty()) {
+                        return new Node() {
+                            @Override
+                            public void start(Outbox out) {
+                                out.note(new Fact.Role("follower", 0));
+                            }
+
+                            @Override
+                            public void onMessage(NodeId from, Message message, Outbox out) {}
+                        };
+                    }
+                    return switch (method.getName()) {
+                        case "name" -> "deaf";
+                        case "liveness" -> Liveness.ALL_NODES.catchingUp();
+                        case "opened" -> self;
+                        default -> result;
+                    };
+                });
+    }
+
+    @ParameterizedTest(name = "deaf: {0}")
+    @ValueSource(booleans = {true, false})
+    void aNodeThatDoesNotCatchUpIsAFinding(boolean deaf) throws Exception {
+        Draft written =
+                Draft.of(scenario("deaf", "").yaml(), Catalogues.with(deafAfterRestart(deaf)));
+        Hunt hunt = new Hunt(written, Scope.of(List.of(Scope.LIVENESS)));
+        List<Sighting> found = run(hunt, 60, Part.WHOLE, new ThisMachine(), 2).sightings();
+        assertThat(found).hasSize(deaf ? 1 : 0);
+        for (Sighting lag : found) {
+            assertThat(lag.symptom().reason()).startsWith("n3 has not applied entry");
+            assertThat(lag.yaml()).contains("behind-for");
+            try (TraceStores stores = TraceStores.temporary()) {
+                assertThat(Specimen.of(written.rewritten(lag.yaml()), stores)
+                                .judged()
+                                .met())
+                        .isTrue();
+            }
+        }
     }
 
     @Test
