@@ -1,0 +1,67 @@
+package dev.anachron.adapter.jgroupsraft;
+
+import dev.anachron.adapter.jgroupsraft.Commands.Entry;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jgroups.protocols.raft.RaftHeader;
+
+/** Delivers messages between two processes once and in order, as {@code NAKACK2} and {@code UNICAST3} of JGroups do. */
+final class Connection {
+    private final Member self;
+    private final Member peer;
+    private final Consumer<Packet> network;
+    private final NavigableMap<Long, Body> unacknowledged = new TreeMap<>();
+    private final NavigableMap<Long, Body> early = new TreeMap<>();
+    private long sent;
+    private long overdue;
+    private long delivered;
+
+    /** A message of the library, for the protocol with this id. */
+    record Body(short protocol, RaftHeader header, List<Entry> entries) {}
+
+    /** The sender will not repeat the packets before {@code oldest}. */
+    record Packet(Member from, Member to, long number, long oldest, Body body) {}
+
+    Connection(Member self, Member peer, Consumer<Packet> network) {
+        this.self = self;
+        this.peer = peer;
+        this.network = network;
+    }
+
+    void send(Body body) {
+        unacknowledged.put(++sent, body);
+        transmit(sent, body);
+    }
+
+    private void transmit(long number, Body body) {
+        network.accept(new Packet(self, peer, number, unacknowledged.firstKey(), body));
+    }
+
+    /** Repeats the packets that were already missing in the previous acknowledgement. */
+    void acknowledge(long upTo) {
+        unacknowledged.headMap(upTo, true).clear();
+        unacknowledged.headMap(overdue, true).forEach(this::transmit);
+        overdue = sent;
+    }
+
+    void receive(Packet packet, Consumer<Body> library) {
+        delivered = Math.max(delivered, packet.oldest() - 1);
+        early.put(packet.number(), packet.body());
+        while (early.containsKey(delivered + 1)) {
+            library.accept(early.get(++delivered));
+        }
+        early.headMap(delivered, true).clear();
+    }
+
+    long delivered() {
+        return delivered;
+    }
+
+    /** The peer has left the view. */
+    void clear() {
+        unacknowledged.clear();
+        early.clear();
+    }
+}
