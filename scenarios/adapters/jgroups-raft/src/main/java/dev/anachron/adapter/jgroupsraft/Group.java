@@ -2,9 +2,10 @@ package dev.anachron.adapter.jgroupsraft;
 
 import dev.anachron.base.NodeId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -16,9 +17,13 @@ import java.util.stream.Stream;
 final class Group {
     private static final int SILENT_ROUNDS = 4;
 
+    /** JGroups orders by the random addresses. With names first, a scenario knows its coordinator. */
+    private static final Comparator<Member> ORDER =
+            Comparator.comparing(Member::node).thenComparing(Comparator.naturalOrder());
+
     private final Member self;
     private final Consumer<View> listener;
-    private final Map<Member, Heard> heard = new LinkedHashMap<>();
+    private final Map<Member, Heard> heard = new TreeMap<>(ORDER);
     private View view = new View(0, List.of());
     private long round;
 
@@ -85,7 +90,7 @@ final class Group {
     }
 
     private boolean precedes(Member peer) {
-        return self.compareTo(peer) < 0;
+        return ORDER.compare(self, peer) < 0;
     }
 
     /** Like {@code NO_DUPES}, it admits no second process of a node. */

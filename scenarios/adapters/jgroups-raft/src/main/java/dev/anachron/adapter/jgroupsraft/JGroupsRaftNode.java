@@ -48,7 +48,7 @@ final class JGroupsRaftNode extends HostedNode implements StateMachine {
                 .sendCommitsImmediately(settings.flag("send-commits-immediately"))
                 .maxLogSize(Long.MAX_VALUE)
                 .stateMachine(this)
-                .log(new JournalLog(journal(), log(), commands));
+                .log(new JournalLog(journal(), log(), commands, settings));
         election.setId(ClassConfigurator.getProtocolId(ELECTION.class));
         raft.setId(ClassConfigurator.getProtocolId(RAFT.class));
         List<Protocol> stack = List.of(transport, election, raft, new Protocol() {

@@ -11,6 +11,11 @@ import java.util.List;
 
 /** JGroups-raft 1.1.4, unmodified: its protocols {@code RAFT} and {@code ELECTION}. */
 public final class JGroupsRaftProtocol implements Protocol {
+    static {
+        // The library catches its own failed assertions and skips work, which production does not.
+        JGroupsRaftProtocol.class.getClassLoader().setPackageAssertionStatus("org.jgroups", false);
+    }
+
     @Override
     public String name() {
         return "jgroups-raft";
@@ -41,6 +46,8 @@ public final class JGroupsRaftProtocol implements Protocol {
         return List.of(
                 Setting.choice(
                         "reads", "get", List.of("get", "set"), "Reads use getAsync or setAsync."),
+                Setting.flag("flush-votes", "false", "Unlike FileBasedLog, the log flushes votes."),
+                Setting.flag("keep-term", "false", "Unlike FileBasedLog, it never lowers its term."),
                 Setting.duration("vote-timeout", "600ms", "Its vote_timeout."),
                 Setting.duration("resend-interval", "1s", "Its resend_interval."),
                 Setting.flag("send-commits-immediately", "false", "Its send_commits_immediately."),

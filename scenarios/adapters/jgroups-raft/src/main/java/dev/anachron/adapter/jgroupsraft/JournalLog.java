@@ -3,6 +3,7 @@ package dev.anachron.adapter.jgroupsraft;
 import dev.anachron.adapter.jgroupsraft.Commands.Entry;
 import dev.anachron.host.Journal;
 import dev.anachron.host.LogWatcher;
+import dev.anachron.spi.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import org.jgroups.Address;
@@ -17,6 +18,7 @@ final class JournalLog extends InMemoryLog {
     private final Journal journal;
     private final LogWatcher watcher;
     private final Commands commands;
+    private final Settings settings;
     private final List<LogEntry> entries = new ArrayList<>();
 
     private record Term(long term) {}
@@ -27,10 +29,11 @@ final class JournalLog extends InMemoryLog {
 
     private record Truncation(int fromIndex) {}
 
-    JournalLog(Journal journal, LogWatcher watcher, Commands commands) {
+    JournalLog(Journal journal, LogWatcher watcher, Commands commands, Settings settings) {
         this.journal = journal;
         this.watcher = watcher;
         this.commands = commands;
+        this.settings = settings;
         journal.recovered().forEach(this::replay);
         if (!journal.recovered().isEmpty()) {
             for (int index = 1; index <= entries.size(); index++) {
@@ -63,14 +66,18 @@ final class JournalLog extends InMemoryLog {
 
     @Override
     public Log currentTerm(long term) {
-        write(new Term(term));
+        write(new Term(settings.flag("keep-term") ? Math.max(term, currentTerm()) : term));
         journal.flush();
         return this;
     }
 
     @Override
     public Log votedFor(@Nullable Address member) {
-        return write(new Vote(member));
+        write(new Vote(member));
+        if (settings.flag("flush-votes")) {
+            journal.flush();
+        }
+        return this;
     }
 
     @Override
