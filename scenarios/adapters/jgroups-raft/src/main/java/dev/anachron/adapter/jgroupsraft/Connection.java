@@ -1,6 +1,9 @@
 package dev.anachron.adapter.jgroupsraft;
 
 import dev.anachron.adapter.jgroupsraft.Commands.Entry;
+import dev.anachron.base.Description;
+import dev.anachron.host.FieldText;
+import dev.anachron.spi.Message;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -9,6 +12,8 @@ import org.jgroups.protocols.raft.RaftHeader;
 
 /** Delivers messages between two processes once and in order, as {@code NAKACK2} and {@code UNICAST3} of JGroups do. */
 final class Connection {
+    private static final FieldText HEADERS = FieldText.PLAIN.without("prot_id");
+
     private final Member self;
     private final Member peer;
     private final Consumer<Packet> network;
@@ -22,7 +27,20 @@ final class Connection {
     record Body(short protocol, RaftHeader header, List<Entry> entries) {}
 
     /** The sender will not repeat the packets before {@code oldest}. */
-    record Packet(Member from, Member to, long number, long oldest, Body body) {}
+    record Packet(Member from, Member to, long number, long oldest, Body body)
+            implements Message {
+        @Override
+        public String type() {
+            return body.header().getClass().getSimpleName();
+        }
+
+        @Override
+        public void describe(Description text) {
+            text.word(HEADERS.of(body.header()).replaceFirst("\\{(.*)}", " $1"));
+            body.entries().forEach(entry -> text.put("term", entry.term()).value(entry.command()));
+            text.put("packet", number).put("oldest", oldest).value(from).word("to").value(to);
+        }
+    }
 
     Connection(Member self, Member peer, Consumer<Packet> network) {
         this.self = self;

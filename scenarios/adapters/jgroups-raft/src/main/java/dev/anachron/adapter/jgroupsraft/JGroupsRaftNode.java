@@ -2,7 +2,6 @@ package dev.anachron.adapter.jgroupsraft;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.host.FieldText;
 import dev.anachron.host.HostedNode;
 import dev.anachron.host.LogWatcher;
 import dev.anachron.host.Registers;
@@ -34,7 +33,7 @@ final class JGroupsRaftNode extends HostedNode implements StateMachine {
             new Transport(self, context().peers(), commands, executor(), this::send);
 
     JGroupsRaftNode(NodeContext context) {
-        super(context, FieldText.PLAIN.without("protocol", "prot_id"));
+        super(context);
     }
 
     @Override

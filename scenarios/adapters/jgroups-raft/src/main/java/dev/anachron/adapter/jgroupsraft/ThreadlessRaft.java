@@ -1,7 +1,6 @@
 package dev.anachron.adapter.jgroupsraft;
 
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -17,6 +16,7 @@ final class ThreadlessRaft extends RAFT {
     private final ScheduledExecutorService executor;
     private final LongConsumer stateMachine;
     private @Nullable Future<?> idle;
+    private long idleMillis;
     private long applied;
 
     /** While not 0, {@link ThreadlessElection} is resuming the round of this term. */
@@ -30,12 +30,8 @@ final class ThreadlessRaft extends RAFT {
     @Override
     public void init() throws Exception {
         super.init();
-        processing_queue = new LinkedBlockingQueue<>() {
-            @Override
-            public @Nullable Request poll(long timeout, TimeUnit unit) {
-                return poll();
-            }
-        };
+        idleMillis = resend_interval;
+        resend_interval = 0; // a timer waits in place of the queue's poll
         runner = new Runner("runner", this::processQueue, null) {
             @Override
             public synchronized Runner start() {
@@ -67,7 +63,7 @@ final class ThreadlessRaft extends RAFT {
             idle.cancel(false);
         }
         idle = executor.schedule(
-                () -> executor.execute(this::processQueue), resend_interval, TimeUnit.MILLISECONDS);
+                () -> executor.execute(this::processQueue), idleMillis, TimeUnit.MILLISECONDS);
         super.processQueue();
     }
 
