@@ -5,7 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jgroups.Address;
+import org.jgroups.EmptyMessage;
+import org.jgroups.Event;
+import org.jgroups.View;
+import org.jgroups.protocols.raft.ELECTION;
+import org.jgroups.protocols.raft.election.VoteResponse;
+import org.jgroups.raft.filelog.MetadataStorage;
+import org.jgroups.stack.Protocol;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +119,30 @@ final class FindingsIT {
     }
 
     @Test
+    void aConflictDeletesAnAcknowledgedEntry() throws Exception {
+        CompletableFuture<byte[]> write = a.write("x=1");
+        a.exchangeWith(c);
+        a.write("x=2");
+        assertThat(write).isCompleted();
+        // A power cut loses the commit index, which FileBasedLog does not flush.
+        a.close();
+        MetadataStorage disk = new MetadataStorage(folder.resolve("A.log").toFile(), true);
+        disk.open();
+        disk.setCommitIndex(0);
+        disk.close();
+        a = new Server("A", folder);
+
+        elect(2, c, b);
+        c.write("x=3");
+        elect(2, c, b, a);
+        c.write("x=4");
+        c.deliverTo(a);
+
+        assertThat(a.lastAppended()).isZero();
+        assertThat(b.lastAppended()).isZero();
+    }
+
+    @Test
     void aRestartLowersTheTermAfterCatchingUp() throws Exception {
         a.write("x=1");
         a.exchangeWith(c);
@@ -121,6 +155,61 @@ final class FindingsIT {
         b = new Server("B", folder);
 
         assertThat(b.currentTerm()).isEqualTo(1);
+    }
+
+    @Test
+    void aMajorityStaysWithoutALeaderAfterAnAbandonedElection() throws Exception {
+        ELECTION election = new ELECTION();
+        election.raft(b).setAddress(b.getAddress()).setUpProtocol(b);
+        b.setUpProtocol(new Protocol() {
+            @Override
+            public @Nullable Object up(Event event) {
+                return null;
+            }
+        });
+        elect(2, b, c, a);
+        View all = View.create(a.getAddress(), 3, a.getAddress(), b.getAddress(), c.getAddress());
+        election.up(new Event(Event.VIEW_CHANGE, all));
+
+        c.currentTerm(3); // only C gets the VoteRequest of A, which then crashes
+        View rest = View.create(b.getAddress(), 4, b.getAddress(), c.getAddress());
+        election.up(new Event(Event.VIEW_CHANGE, rest));
+        CompletableFuture<byte[]> write = b.write("x=1");
+        b.flushCommitTable();
+        b.exchangeWith(c);
+
+        assertThat(write).isNotDone();
+        assertThat(b.isLeader()).isTrue();
+        assertThat(election.isVotingThreadRunning()).isFalse();
+    }
+
+    @Test
+    void votesOfAnEarlierTermElectALeader() {
+        List<Address> members = List.of(a.getAddress(), b.getAddress(), c.getAddress());
+        var election = new ELECTION() {
+            void vote() {
+                view = View.create(a.getAddress(), 2, members);
+                runVotingProcess();
+            }
+
+            @Override
+            protected void sendVoteRequest(long term) {
+                for (Address voter : members) {
+                    VoteResponse late = new VoteResponse(term - 1, 0, 0);
+                    up(new EmptyMessage().setSrc(voter).putHeader(id, late));
+                }
+            }
+
+            @Override
+            protected void sendLeaderElectedMessage(Address leader, long term) {}
+        };
+        election.raft(a).setId((short) 520);
+
+        election.vote();
+
+        assertThat(a.isLeader()).isTrue();
+        assertThat(List.of(a.currentTerm(), b.currentTerm(), c.currentTerm()))
+                .containsExactly(2L, 1L, 1L);
     }
 
     @Test
