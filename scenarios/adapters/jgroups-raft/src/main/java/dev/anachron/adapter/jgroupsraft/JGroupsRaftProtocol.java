@@ -38,7 +38,7 @@ public final class JGroupsRaftProtocol implements Protocol {
 
     @Override
     public Liveness liveness(Deployment deployment) {
-        return Liveness.majority(deployment);
+        return Liveness.majority(deployment).catchingUp();
     }
 
     @Override

@@ -213,6 +213,21 @@ final class FindingsIT {
     }
 
     @Test
+    void aRemovedMemberHelpsToCommitTheNextRemoval() throws Exception {
+        a.remove("A");
+        a.exchangeWith(b);
+        assertThat(a.members()).containsExactlyInAnyOrder("B", "C");
+
+        elect(2, b, a, c);
+        CompletableFuture<byte[]> removal = b.remove("B");
+        b.exchangeWith(a);
+
+        assertThat(removal).isCompleted();
+        assertThat(b.members()).containsExactly("C");
+        assertThat(c.lastAppended()).isZero();
+    }
+
+    @Test
     void aBusyLeaderDoesNotResendAMissedEntry() throws Exception {
         a.write("x=0");
         a.exchangeWith(c);

@@ -70,6 +70,12 @@ final class Server extends RAFT implements StateMachine, AutoCloseable {
         return result;
     }
 
+    CompletableFuture<byte[]> remove(String name) throws Exception {
+        CompletableFuture<byte[]> result = removeServer(name);
+        processQueue();
+        return result;
+    }
+
     /** Delivers the messages sent so far to this receiver. All others are lost. */
     void deliverTo(Server receiver) {
         for (Message message : sent) {
