@@ -42,7 +42,7 @@ final class Commands {
         InternalCommand.Type type = change instanceof Administer.AddServer
                 ? InternalCommand.Type.addServer
                 : InternalCommand.Type.removeServer;
-        return Unchecked.call(() ->
-                Util.streamableToByteBuffer(new InternalCommand(type, change.node().name())));
+        return Unchecked.call(() -> Util.streamableToByteBuffer(
+                new InternalCommand(type, change.node().name())));
     }
 }

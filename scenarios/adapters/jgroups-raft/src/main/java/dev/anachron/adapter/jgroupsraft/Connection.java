@@ -27,8 +27,7 @@ final class Connection {
     record Body(short protocol, RaftHeader header, List<Entry> entries) {}
 
     /** The sender will not repeat the packets before {@code oldest}. */
-    record Packet(Member from, Member to, long number, long oldest, Body body)
-            implements Message {
+    record Packet(Member from, Member to, long number, long oldest, Body body) implements Message {
         @Override
         public String type() {
             return body.header().getClass().getSimpleName();
@@ -38,7 +37,11 @@ final class Connection {
         public void describe(Description text) {
             text.word(HEADERS.of(body.header()).replaceFirst("\\{(.*)}", " $1"));
             body.entries().forEach(entry -> text.put("term", entry.term()).value(entry.command()));
-            text.put("packet", number).put("oldest", oldest).value(from).word("to").value(to);
+            text.put("packet", number)
+                    .put("oldest", oldest)
+                    .value(from)
+                    .word("to")
+                    .value(to);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.anachron.adapter.jgroupsraft;
 
 import dev.anachron.base.NodeId;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -96,7 +97,8 @@ final class Group {
     /** Like {@code NO_DUPES}, it admits no second process of a node. */
     private List<Member> withNewMembers(List<Member> members) {
         heard.forEach((peer, last) -> {
-            List<Member> others = last.view().id() == 0 ? List.of(peer) : last.view().members();
+            List<Member> others =
+                    last.view().id() == 0 ? List.of(peer) : last.view().members();
             List<NodeId> nodes = Stream.concat(members.stream(), others.stream())
                     .map(Member::node)
                     .toList();

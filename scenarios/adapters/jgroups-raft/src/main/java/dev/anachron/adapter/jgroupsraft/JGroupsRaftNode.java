@@ -95,12 +95,14 @@ final class JGroupsRaftNode extends HostedNode implements StateMachine {
     protected void serve(Request request) {
         if (!raft.isLeader()) {
             NodeId leader = raft.leader() instanceof Member member ? member.node() : null;
-            out().reply(request, new Response.Redirect(request.serial(), request.attempt(), leader));
+            out().reply(
+                            request,
+                            new Response.Redirect(request.serial(), request.attempt(), leader));
             return;
         }
         byte[] bytes = commands.encode(Registers.Change.of(request));
-        boolean get =
-                request.command().readsOnly() && context().settings().word("reads").equals("get");
+        boolean get = request.command().readsOnly()
+                && context().settings().word("reads").equals("get");
         Unchecked.call(() -> get
                         ? raft.getAsync(bytes, 0, bytes.length)
                         : raft.setAsync(bytes, 0, bytes.length))

@@ -7,6 +7,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+
 import java.util.List;
 
 /** JGroups-raft 1.1.4, unmodified: its protocols {@code RAFT} and {@code ELECTION}. */
@@ -47,7 +48,8 @@ public final class JGroupsRaftProtocol implements Protocol {
                 Setting.choice(
                         "reads", "get", List.of("get", "set"), "Reads use getAsync or setAsync."),
                 Setting.flag("flush-votes", "false", "Unlike FileBasedLog, the log flushes votes."),
-                Setting.flag("keep-term", "false", "Unlike FileBasedLog, it never lowers its term."),
+                Setting.flag(
+                        "keep-term", "false", "Unlike FileBasedLog, it never lowers its term."),
                 Setting.duration("vote-timeout", "600ms", "Its vote_timeout."),
                 Setting.duration("resend-interval", "1s", "Its resend_interval."),
                 Setting.flag("send-commits-immediately", "false", "Its send_commits_immediately."),

@@ -3,6 +3,7 @@ package dev.anachron.adapter.jgroupsraft;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
+
 import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.util.ExtendedUUID;
 import org.jgroups.util.Util;

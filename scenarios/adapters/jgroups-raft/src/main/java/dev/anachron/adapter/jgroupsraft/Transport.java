@@ -89,7 +89,8 @@ final class Transport extends Protocol {
             for (Member member : group.view().members()) {
                 if (message.dest() != null && !message.dest().equals(member)) {
                     continue;
-                } else if (!member.equals(self)) {
+                }
+                if (!member.equals(self)) {
                     connection(member).send(body);
                 } else if (!message.isFlagSet(Message.TransientFlag.DONT_LOOPBACK)) {
                     executor.execute(() -> deliver(self, body));
