@@ -63,6 +63,7 @@ final class Transport extends Protocol {
     }
 
     private void install(Group.View view) {
+        log.info("installing view %d: %s", view.id(), view.members());
         connections.forEach((peer, connection) -> {
             if (!view.members().contains(peer)) {
                 connection.clear();
