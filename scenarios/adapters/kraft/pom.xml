@@ -20,6 +20,7 @@
     <kafka.version>4.2.0</kafka.version>
     <kafka-newest.version>4.4.0</kafka-newest.version>
     <kafka-slf4j.version>1.7.36</kafka-slf4j.version>
+    <kafka-jackson.version>2.19.2</kafka-jackson.version>
   </properties>
 
   <dependencies>
@@ -62,6 +63,13 @@
       <artifactId>slf4j-api</artifactId>
       <version>${kafka-slf4j.version}</version>
       <scope>provided</scope>
+    </dependency>
+    <!-- The tests use Kafka's own file for the election state, which is JSON. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${kafka-jackson.version}</version>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

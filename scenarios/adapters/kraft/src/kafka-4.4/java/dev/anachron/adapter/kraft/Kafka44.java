@@ -94,7 +94,8 @@ final class Kafka44 implements Release {
     }
 
     @Override
-    public CompletionStage<RaftResponse.Outbound> handle(KafkaRaftClient<?> client, RaftRequest.Inbound request) {
+    public CompletionStage<RaftResponse.Outbound> handle(
+            KafkaRaftClient<?> client, RaftRequest.Inbound request) {
         return client.handle(request);
     }
 }

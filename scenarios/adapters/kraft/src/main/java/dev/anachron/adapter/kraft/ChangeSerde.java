@@ -28,7 +28,9 @@ enum ChangeSerde implements RecordSerde<Change> {
         } else if (command instanceof Command.Write write && !write.fenced()) {
             return numbers(Value.NIL, write.value());
         }
-        return command instanceof Command.CompareAndSet cas ? numbers(cas.expected(), cas.value()) : null;
+        return command instanceof Command.CompareAndSet cas
+                ? numbers(cas.expected(), cas.value())
+                : null;
     }
 
     private static @Nullable String numbers(Value expected, Value value) {
@@ -50,7 +52,8 @@ enum ChangeSerde implements RecordSerde<Change> {
 
     private static byte[] bytes(Change change) {
         Command command = change.command();
-        return (change.client().name() + " " + change.serial() + " " + command.function() + " " + numbers(command) + " " + command.key())
+        return (change.client().name() + " " + change.serial() + " " + command.function() + " "
+                        + numbers(command) + " " + command.key())
                 .getBytes(StandardCharsets.UTF_8);
     }
 

@@ -30,7 +30,9 @@ record Configuration(NodeContext context) {
 
     Map<Integer, InetSocketAddress> voters() {
         Map<Integer, InetSocketAddress> voters = new TreeMap<>();
-        for (int id = 1; id <= context.nodes().size() - context.settings().number("observers"); id++) {
+        for (int id = 1;
+                id <= context.nodes().size() - context.settings().number("observers");
+                id++) {
             voters.put(id, address(id));
         }
         return voters;

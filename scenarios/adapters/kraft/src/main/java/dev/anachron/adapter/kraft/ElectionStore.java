@@ -25,7 +25,10 @@ final class ElectionStore implements QuorumStateStore {
                     data.leaderEpoch(),
                     data.leaderId(),
                     data.votedId(),
-                    data.currentVoters().stream().map(QuorumStateData.Voter::voterId).sorted().toList());
+                    data.currentVoters().stream()
+                            .map(QuorumStateData.Voter::voterId)
+                            .sorted()
+                            .toList());
         }
 
         boolean hasVoteOf(Election other) {
@@ -37,7 +40,9 @@ final class ElectionStore implements QuorumStateStore {
                     .setLeaderEpoch(epoch)
                     .setLeaderId(leader)
                     .setVotedId(voted)
-                    .setCurrentVoters(voters.stream().map(id -> new QuorumStateData.Voter().setVoterId(id)).toList()));
+                    .setCurrentVoters(voters.stream()
+                            .map(id -> new QuorumStateData.Voter().setVoterId(id))
+                            .toList()));
         }
     }
 

@@ -76,8 +76,8 @@ abstract class JournalLog {
             if (batch.epoch() > epoch) {
                 break;
             } else if (batch.baseOffset() != end()) {
-                throw new IllegalStateException(
-                        "a batch begins at " + batch.baseOffset() + ", but the log ends at " + end());
+                throw new IllegalStateException("a batch begins at " + batch.baseOffset()
+                        + ", but the log ends at " + end());
             }
             batches.add(batch);
             long index = batch.baseOffset();
@@ -96,7 +96,8 @@ abstract class JournalLog {
         long limit = isolation == Isolation.COMMITTED ? highWatermark : end();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (StoredBatch batch : from(offset)) {
-            if (batch.endOffset() > limit || (bytes.size() > 0 && bytes.size() + batch.bytes().length > maxBytes)) {
+            if (batch.endOffset() > limit
+                    || (bytes.size() > 0 && bytes.size() + batch.bytes().length > maxBytes)) {
                 break;
             }
             bytes.writeBytes(batch.bytes());
@@ -107,8 +108,8 @@ abstract class JournalLog {
     /** A truncation is saved at once, since the checkers take a recovered log for a prefix of the last one. */
     public final void truncateTo(long offset) {
         if (offset < highWatermark) {
-            throw new IllegalArgumentException(
-                    "the log is truncated to " + offset + ", below the high watermark " + highWatermark);
+            throw new IllegalArgumentException("the log is truncated to " + offset
+                    + ", below the high watermark " + highWatermark);
         } else if (offset >= end()) {
             return;
         }

@@ -1,13 +1,12 @@
 package dev.anachron.adapter.kraft;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
 import dev.anachron.host.HostedNode;
 import dev.anachron.host.LogWatcher;
+import dev.anachron.host.Registers.Change;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Request;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -17,7 +16,6 @@ import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.raft.ExpirationService;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumState;
-import dev.anachron.host.Registers.Change;
 import org.apache.kafka.server.common.Feature;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +46,11 @@ final class KRaftNode extends HostedNode implements ExpirationService {
         super(context);
         config = new Configuration(context);
         network = RELEASE.network(new Network.Host(
-                this::send, executor(), context.settings().duration("request-timeout"), this::poll, random().nextLong()));
+                this::send,
+                executor(),
+                context.settings().duration("request-timeout"),
+                this::poll,
+                random().nextLong()));
         client = Internals.newClient(List.of(
                 OptionalInt.of(config.id()),
                 config.directoryId(),
@@ -77,14 +79,22 @@ final class KRaftNode extends HostedNode implements ExpirationService {
             log.recover();
         }
         client.register(machine);
-        client.initialize(config.voters(), new ElectionStore(journal(), out(), context().nodes()), new Metrics(time), ignored -> {});
+        client.initialize(
+                config.voters(),
+                new ElectionStore(journal(), out(), context().nodes()),
+                new Metrics(time),
+                ignored -> {});
         quorum = Internals.quorum(client);
         poll();
     }
 
     @Override
     protected void receive(NodeId from, Object message) {
-        network.receive(from, (Packet) message, time.milliseconds(), request -> RELEASE.handle(client, request));
+        network.receive(
+                from,
+                (Packet) message,
+                time.milliseconds(),
+                request -> RELEASE.handle(client, request));
         poll();
     }
 
@@ -100,7 +110,8 @@ final class KRaftNode extends HostedNode implements ExpirationService {
         do {
             client.poll();
             idlePolls = inbox.takeActivity() ? 0 : idlePolls + 1;
-        } while (idlePolls == 0 || (inbox.timeoutMillis() <= 0 && idlePolls < POLLS_OF_A_BUSY_LOOP));
+        } while (idlePolls == 0
+                || (inbox.timeoutMillis() <= 0 && idlePolls < POLLS_OF_A_BUSY_LOOP));
         boolean busy = inbox.timeoutMillis() <= 0;
         if (busy && context().settings().flag("busy-loop-throws")) {
             throw new IllegalStateException("KafkaRaftClient polls in a busy loop");
@@ -144,7 +155,11 @@ final class KRaftNode extends HostedNode implements ExpirationService {
     protected LogWatcher.@Nullable Status status() {
         return quorum == null
                 ? null
-                : new LogWatcher.Status(role(quorum), quorum.epoch(), log.highWatermark().offset(), machine.applied());
+                : new LogWatcher.Status(
+                        role(quorum),
+                        quorum.epoch(),
+                        log.highWatermark().offset(),
+                        machine.applied());
     }
 
     private static String role(QuorumState quorum) {

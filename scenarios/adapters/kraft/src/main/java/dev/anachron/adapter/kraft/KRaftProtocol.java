@@ -10,6 +10,7 @@ import dev.anachron.spi.Precondition;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -76,9 +77,18 @@ public final class KRaftProtocol implements Protocol {
     @Override
     public List<Setting> settings() {
         Stream<Setting> others = Stream.of(
-                Setting.peers("observers", "0", "How many of the last nodes fetch without a vote, as brokers do."),
-                Setting.nodes("bootstrap-servers", "99", "How many of the first voters an observer asks for the leader."),
-                Setting.flag("busy-loop-throws", "false", "Whether a node that polls without ever waiting throws."));
+                Setting.peers(
+                        "observers",
+                        "0",
+                        "How many of the last nodes fetch without a vote, as brokers do."),
+                Setting.nodes(
+                        "bootstrap-servers",
+                        "99",
+                        "How many of the first voters an observer asks for the leader."),
+                Setting.flag(
+                        "busy-loop-throws",
+                        "false",
+                        "Whether a node that polls without ever waiting throws."));
         return Stream.concat(others, TIMEOUTS.stream()).toList();
     }
 }

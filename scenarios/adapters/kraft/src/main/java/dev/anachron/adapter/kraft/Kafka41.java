@@ -42,7 +42,8 @@ final class Kafka41 implements Release {
             @Override
             public LogFetchInfo read(long offset, Isolation isolation) {
                 return new LogFetchInfo(
-                        MemoryRecords.readableRecords(bytes(offset, isolation, KafkaRaftClient.MAX_FETCH_SIZE_BYTES)),
+                        MemoryRecords.readableRecords(
+                                bytes(offset, isolation, KafkaRaftClient.MAX_FETCH_SIZE_BYTES)),
                         new LogOffsetMetadata(offset));
             }
         }
@@ -86,7 +87,8 @@ final class Kafka41 implements Release {
     }
 
     @Override
-    public CompletionStage<RaftResponse.Outbound> handle(KafkaRaftClient<?> client, RaftRequest.Inbound request) {
+    public CompletionStage<RaftResponse.Outbound> handle(
+            KafkaRaftClient<?> client, RaftRequest.Inbound request) {
         client.handle(request);
         return request.completion;
     }

@@ -40,7 +40,9 @@ abstract class Network {
             long process) {}
 
     private record Call(
-            RaftRequest.Outbound request, CompletableFuture<RaftResponse.Inbound> response, Future<?> timeout) {}
+            RaftRequest.Outbound request,
+            CompletableFuture<RaftResponse.Inbound> response,
+            Future<?> timeout) {}
 
     /** The class gives the timer its name. */
     private final class RequestTimeout implements Runnable {
@@ -53,7 +55,9 @@ abstract class Network {
         @Override
         public void run() {
             ApiKeys api = ApiKeys.forId(request.data().apiKey());
-            complete(request.correlationId(), RaftUtil.errorResponse(api, Errors.BROKER_NOT_AVAILABLE));
+            complete(
+                    request.correlationId(),
+                    RaftUtil.errorResponse(api, Errors.BROKER_NOT_AVAILABLE));
             host.executor().execute(host.poll());
         }
     }
@@ -72,9 +76,13 @@ abstract class Network {
 
     public final void close() {}
 
-    final void send(RaftRequest.Outbound request, CompletableFuture<RaftResponse.Inbound> response) {
+    final void send(
+            RaftRequest.Outbound request, CompletableFuture<RaftResponse.Inbound> response) {
         Future<?> timeout = host.executor()
-                .schedule(new RequestTimeout(request), host.requestTimeoutNanos(), TimeUnit.NANOSECONDS);
+                .schedule(
+                        new RequestTimeout(request),
+                        host.requestTimeoutNanos(),
+                        TimeUnit.NANOSECONDS);
         calls.put(request.correlationId(), new Call(request, response, timeout));
         host.sender()
                 .accept(
@@ -89,8 +97,13 @@ abstract class Network {
             Function<RaftRequest.Inbound, CompletionStage<RaftResponse.Outbound>> library) {
         if (packet.isRequest()) {
             library.apply(new RaftRequest.Inbound(
-                            LISTENER, packet.correlationId(), packet.version(), packet.data(), nowMillis))
-                    .thenAccept(response -> host.sender().accept(from, packet.response(response.data())));
+                            LISTENER,
+                            packet.correlationId(),
+                            packet.version(),
+                            packet.data(),
+                            nowMillis))
+                    .thenAccept(response ->
+                            host.sender().accept(from, packet.response(response.data())));
         } else if (packet.process() == host.process()) {
             complete(packet.correlationId(), packet.data());
         }
@@ -100,7 +113,8 @@ abstract class Network {
         Call call = calls.remove(id);
         if (call != null) {
             call.timeout().cancel(false);
-            call.response().complete(new RaftResponse.Inbound(id, data, call.request().destination()));
+            call.response()
+                    .complete(new RaftResponse.Inbound(id, data, call.request().destination()));
         }
     }
 }

@@ -15,7 +15,13 @@ import org.apache.kafka.common.protocol.MessageUtil;
  */
 @SuppressWarnings("ArrayRecordComponent") // the bytes are never changed or compared
 record Packet(
-        long process, int correlationId, boolean isRequest, short apiKey, short version, byte[] bytes, String summary)
+        long process,
+        int correlationId,
+        boolean isRequest,
+        short apiKey,
+        short version,
+        byte[] bytes,
+        String summary)
         implements Message {
 
     static Packet request(long process, int correlationId, ApiMessage data) {
@@ -26,9 +32,17 @@ record Packet(
         return of(process, correlationId, false, version, data);
     }
 
-    private static Packet of(long process, int correlationId, boolean isRequest, short version, ApiMessage data) {
+    private static Packet of(
+            long process, int correlationId, boolean isRequest, short version, ApiMessage data) {
         byte[] bytes = MessageUtil.toByteBufferAccessor(data, version).buffer().array();
-        return new Packet(process, correlationId, isRequest, data.apiKey(), version, bytes, Summaries.of(data));
+        return new Packet(
+                process,
+                correlationId,
+                isRequest,
+                data.apiKey(),
+                version,
+                bytes,
+                Summaries.of(data));
     }
 
     ApiMessage data() {

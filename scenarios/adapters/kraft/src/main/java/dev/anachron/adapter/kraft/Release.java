@@ -21,12 +21,14 @@ interface Release {
 
     Object logContext();
 
-    CompletionStage<RaftResponse.Outbound> handle(KafkaRaftClient<?> client, RaftRequest.Inbound request);
+    CompletionStage<RaftResponse.Outbound> handle(
+            KafkaRaftClient<?> client, RaftRequest.Inbound request);
 
     static Release onClassPath() {
         boolean renamedLog = KafkaRaftClient.class.getResource("RaftLog.class") != null;
         try {
-            return Class.forName(Release.class.getPackageName() + (renamedLog ? ".Kafka44" : ".Kafka41"))
+            return Class.forName(
+                            Release.class.getPackageName() + (renamedLog ? ".Kafka44" : ".Kafka41"))
                     .asSubclass(Release.class)
                     .getDeclaredConstructor()
                     .newInstance();
@@ -37,6 +39,7 @@ interface Release {
 
     static IllegalStateException unsupported(Exception cause) {
         return new IllegalStateException(
-                "the adapter does not fit this release of kafka-raft; expected 4.1, 4.2 or 4.4", cause);
+                "the adapter does not fit this release of kafka-raft; expected 4.1, 4.2 or 4.4",
+                cause);
     }
 }

@@ -49,7 +49,9 @@ final class StateMachine implements RaftClient.Listener<Change> {
         } else if (leader.leaderId().equals(client.nodeId()) && append(request)) {
             waiting.put(request.client(), request);
         } else {
-            out.reply(request, new Response.Redirect(request.serial(), request.attempt(), otherLeader()));
+            out.reply(
+                    request,
+                    new Response.Redirect(request.serial(), request.attempt(), otherLeader()));
         }
     }
 

@@ -29,7 +29,8 @@ record StoredBatch(long baseOffset, long endOffset, int epoch, byte[] bytes) imp
         byte[] bytes = new byte[EPOCH_AT + header.getInt(LENGTH_AT)];
         from.get(bytes);
         long baseOffset = header.getLong(0);
-        return new StoredBatch(baseOffset, baseOffset + header.getInt(COUNT_AT), header.getInt(EPOCH_AT), bytes);
+        return new StoredBatch(
+                baseOffset, baseOffset + header.getInt(COUNT_AT), header.getInt(EPOCH_AT), bytes);
     }
 
     /** One for each offset. */

@@ -16,20 +16,27 @@ final class Summaries {
     static String of(ApiMessage data) {
         if (data instanceof FetchRequestData fetch) {
             var part = fetch.topics().get(0).partitions().get(0);
-            return "epoch=" + part.currentLeaderEpoch() + " last=" + part.fetchOffset() + "@" + part.lastFetchedEpoch();
+            return "epoch=" + part.currentLeaderEpoch() + " last=" + part.fetchOffset() + "@"
+                    + part.lastFetchedEpoch();
         } else if (data instanceof FetchResponseData fetch && !fetch.responses().isEmpty()) {
             var part = fetch.responses().get(0).partitions().get(0);
             var diverging = part.divergingEpoch();
-            return leader(part.currentLeader().leaderEpoch(), part.currentLeader().leaderId(), part.errorCode())
+            return leader(
+                            part.currentLeader().leaderEpoch(),
+                            part.currentLeader().leaderId(),
+                            part.errorCode())
                     + (part.highWatermark() < 0 ? "" : " high-watermark=" + part.highWatermark())
-                    + (diverging.epoch() < 0 ? "" : " diverging=" + diverging.endOffset() + "@" + diverging.epoch());
+                    + (diverging.epoch() < 0
+                            ? ""
+                            : " diverging=" + diverging.endOffset() + "@" + diverging.epoch());
         } else if (data instanceof VoteRequestData vote) {
             var part = vote.topics().get(0).partitions().get(0);
-            return "epoch=" + part.replicaEpoch() + " last=" + part.lastOffset() + "@" + part.lastOffsetEpoch()
-                    + (part.preVote() ? " pre-vote" : "");
+            return "epoch=" + part.replicaEpoch() + " last=" + part.lastOffset() + "@"
+                    + part.lastOffsetEpoch() + (part.preVote() ? " pre-vote" : "");
         } else if (data instanceof VoteResponseData vote && !vote.topics().isEmpty()) {
             var part = vote.topics().get(0).partitions().get(0);
-            return leader(part.leaderEpoch(), part.leaderId(), part.errorCode()) + " granted=" + part.voteGranted();
+            return leader(part.leaderEpoch(), part.leaderId(), part.errorCode()) + " granted="
+                    + part.voteGranted();
         } else if (data instanceof BeginQuorumEpochRequestData begin) {
             return "epoch=" + begin.topics().get(0).partitions().get(0).leaderEpoch();
         } else if (data instanceof EndQuorumEpochRequestData end) {
@@ -40,6 +47,8 @@ final class Summaries {
 
     private static String leader(int epoch, int leaderId, short error) {
         return "epoch=" + epoch + (leaderId < 0 ? "" : " leader=" + leaderId)
-                + (error == Errors.NONE.code() ? "" : " " + Errors.forCode(error).name());
+                + (error == Errors.NONE.code()
+                        ? ""
+                        : " " + Errors.forCode(error).name());
     }
 }
