@@ -3,5 +3,4 @@ question: Does an observer of KRaft catch up?
 duration: 20s
 cluster: { protocol: kraft, nodes: 4, settings: { observers: 1, bootstrap-servers: 1 } }
 clients:
-  # A hunt ends with a read at every node, and only an eventual read shows what a node has applied.
-  - { name: c, count: 2, workload: { register: { keys: 1 } }, consistency: eventual, rate: 2/s, timeout: 1s }
+  - { name: c, count: 2, workload: { register: { keys: 1 } }, rate: 2/s, timeout: 1s }

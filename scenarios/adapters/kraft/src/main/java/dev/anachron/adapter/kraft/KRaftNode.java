@@ -26,7 +26,7 @@ final class KRaftNode extends HostedNode implements ExpirationService {
     /** How long a leader holds a fetch for which it has no records; Kafka has no property for it. */
     private static final int FETCH_WAIT_MILLIS = 500;
 
-    /** A change of state takes up to three polls that do not wait. */
+    /** A few polls without waiting are usual when a node changes its role. */
     private static final int POLLS_OF_A_BUSY_LOOP = 5;
 
     /** Virtual time stands still in a busy loop, so the loop goes on after this time, or at the next message. */

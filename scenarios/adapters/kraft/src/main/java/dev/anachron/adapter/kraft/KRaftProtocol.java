@@ -66,12 +66,16 @@ public final class KRaftProtocol implements Protocol {
                 KeptPromises.of("linearizable").when(Precondition.reads(ConsistencyLevel.STRONG)));
     }
 
-    /** A majority of the voters serves, and observers catch up. Runs that test the second take a minute longer. */
+    /** A majority of the voters serves. Every node catches up, an observer while it has a bootstrap server. */
     @Override
     public Liveness liveness(Deployment deployment) {
-        int observers = (int) deployment.settings().number("observers");
-        Liveness majority = Liveness.despite((deployment.nodes().size() - observers - 1) / 2);
-        return observers == 0 ? majority : majority.converging();
+        long observers = deployment.settings().number("observers");
+        long spare = (deployment.nodes().size() - observers - 1) / 2;
+        long servers = deployment.settings().number("bootstrap-servers");
+        if (observers > 0 && servers > 0) {
+            spare = Math.min(spare, servers - 1);
+        }
+        return Liveness.despite((int) spare).catchingUp();
     }
 
     @Override

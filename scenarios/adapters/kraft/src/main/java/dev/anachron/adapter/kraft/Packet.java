@@ -20,8 +20,7 @@ record Packet(
         boolean isRequest,
         short apiKey,
         short version,
-        byte[] bytes,
-        String summary)
+        byte[] bytes)
         implements Message {
 
     static Packet request(long process, int correlationId, ApiMessage data) {
@@ -40,9 +39,7 @@ record Packet(
                 correlationId,
                 isRequest,
                 data.apiKey(),
-                version,
-                bytes,
-                Summaries.of(data));
+                version, bytes);
     }
 
     ApiMessage data() {
@@ -60,6 +57,7 @@ record Packet(
     @Override
     public void describe(Description to) {
         to.word(type());
+        String summary = Summaries.of(data());
         if (!summary.isEmpty()) {
             to.value(summary);
         }
