@@ -34,12 +34,7 @@ record Packet(
     private static Packet of(
             long process, int correlationId, boolean isRequest, short version, ApiMessage data) {
         byte[] bytes = MessageUtil.toByteBufferAccessor(data, version).buffer().array();
-        return new Packet(
-                process,
-                correlationId,
-                isRequest,
-                data.apiKey(),
-                version, bytes);
+        return new Packet(process, correlationId, isRequest, data.apiKey(), version, bytes);
     }
 
     ApiMessage data() {
