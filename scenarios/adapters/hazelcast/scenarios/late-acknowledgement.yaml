@@ -11,7 +11,9 @@ script:
   - { at: 38500ms, client: c1, read: x }
   - { at: 39s, client: c2, read: x }
 faults:
-  - { at: 4s, transfer: n1 }
+  # n1 leads from 9 s on, so it checks its followers at 34 s and at 39 s.
+  - { at: 4s, transfer: n2 }
+  - { at: 9s, transfer: n1 }
   # The leader's connections stall while the first query is being acknowledged. No message is lost.
   - { at: 9500ms, for: 29100ms, jam: { from: [n2, n3], to: n1 } }
   - { at: 9510ms, for: 29200ms, jam: { from: n1, to: [n2, n3] } }

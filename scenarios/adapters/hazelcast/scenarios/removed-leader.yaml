@@ -3,9 +3,10 @@ question: Does a group keep its acknowledged writes while its leader is being re
 duration: 60s
 cluster: { protocol: hazelcast, nodes: 5 }
 network: { latency: 2ms, fifo: true }
-clients: [{ name: c1, sees: [n3, n4] }]
+clients: [{ name: c1, sees: [n3, n4] }, { name: c2, sees: n1 }]
 script:
   - { at: 38s, client: c1, write: { x: 1 } }
+  - { at: 39s, client: c2, read: x }
 faults:
   - { at: 4s, transfer: n1 }
   # A group of five has lost one member, and has no substitute.
@@ -20,6 +21,7 @@ faults:
 expect: { durability: violated }
 variants:
   same-term: { faults.7: none, expect: { durability: holds, election-safety: violated } }
+  stale-read: { faults.5: none, faults.7: none, expect: { durability: holds, linearizable: violated } }
   follower-removed:
     faults.4: { at: 8s, membership: { remove: n2 } }
-    expect: { durability: holds, election-safety: holds }
+    expect: { durability: holds, election-safety: holds, linearizable: holds }

@@ -66,7 +66,7 @@ public final class HazelcastProtocol implements Protocol {
     public Liveness liveness(Deployment deployment) {
         return deployment.settings().number("spares") > 0
                 ? Liveness.ALL_NODES
-                : Liveness.majority(deployment);
+                : Liveness.majority(deployment).catchingUp();
     }
 
     @Override

@@ -121,14 +121,19 @@ final class JournalStore implements RaftStateStore {
     @Override
     public void deleteEntriesFrom(long index) {
         unflushed.add(new Truncation(index));
-        log.truncated(index);
     }
 
     @Override
     public void flushLogs() {
         unflushed.forEach(journal::write);
-        unflushed.clear();
         journal.flush();
+        // A crash before the flush would bring back entries that the checkers took for deleted.
+        for (Object record : unflushed) {
+            if (record instanceof Truncation truncation) {
+                log.truncated(truncation.fromIndex());
+            }
+        }
+        unflushed.clear();
     }
 
     @Override

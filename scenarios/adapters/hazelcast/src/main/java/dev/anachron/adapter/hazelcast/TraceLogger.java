@@ -19,8 +19,15 @@ final class TraceLogger extends AbstractLogger {
     @Override
     public void log(Level level, @Nullable String message) {
         if (isLoggable(level)) {
-            lines.accept(level.getName(), String.valueOf(message).strip().replaceAll("\\s+", " "));
+            lines.accept(name(level), String.valueOf(message).strip().replace("\n\t", " ").replace('\n', ' '));
         }
+    }
+
+    private static String name(Level level) {
+        if (level.equals(Level.SEVERE)) {
+            return "error";
+        }
+        return level.equals(Level.WARNING) ? "warn" : "info";
     }
 
     @Override

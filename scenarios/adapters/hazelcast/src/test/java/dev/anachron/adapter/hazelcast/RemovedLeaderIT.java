@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.hazelcast.cp.internal.raft.MembershipChangeMode;
+import com.hazelcast.cp.internal.raft.QueryPolicy;
 import com.hazelcast.spi.impl.InternalCompletableFuture;
 import dev.anachron.adapter.hazelcast.Group.Member;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A leader that is being removed counts its own vote in a group to which it does not belong. */
+/** A leader that is being removed counts itself in a group to which it does not belong. */
 @SuppressWarnings("FutureReturnValueIgnored") // the test looks at the members instead
 class RemovedLeaderIT {
     private final Group group = new Group(4);
@@ -40,7 +41,7 @@ class RemovedLeaderIT {
         assertTrue(n1.leads() && n3.leads());
         assertEquals(n3.raft.state().term(), n1.raft.state().term());
 
-        // It gives up once more, wins the next term, and overwrites the entry of x.
+        // It is cut off from n2 and gives up. Then it wins the next term, and overwrites x.
         group.loseAll();
         group.passHalfAMinute();
         n1.fire("HeartbeatTask");
@@ -52,5 +53,25 @@ class RemovedLeaderIT {
         InternalCompletableFuture<?> next = n2.write("y");
         group.exchange(n2, n3, n4);
         assertEquals(List.of("y"), next.getNow(null));
+    }
+
+    @Test
+    void aLinearizableQueryMissesAnAcknowledgedWrite() {
+        n1.raft.replicateMembershipChange(n1.endpoint, MembershipChangeMode.REMOVE);
+        group.deliver(n1, n3);
+        group.deliver(n1, n4);
+
+        group.passHalfAMinute();
+        group.elect(n3, n4);
+        InternalCompletableFuture<?> write = n3.write("x");
+        group.exchange(n3, n4);
+        assertEquals(List.of("x"), write.getNow(null));
+
+        // n1 takes itself and n2 for a majority of n2, n3 and n4.
+        group.exchange(n1, n2);
+        n1.fire("HeartbeatTask");
+        InternalCompletableFuture<?> read = n1.raft.query("read", QueryPolicy.LINEARIZABLE);
+        group.exchange(n1, n2);
+        assertEquals(List.of(), read.getNow(null));
     }
 }
