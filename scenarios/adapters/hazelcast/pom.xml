@@ -16,7 +16,7 @@
   <description>An adapter that runs the Raft of Hazelcast's CP subsystem under a seed.</description>
 
   <properties>
-    <!-- The last release on Maven Central that contains this Raft. -->
+    <!-- From 5.5.0 on, the jar on Maven Central lacks this Raft. -->
     <hazelcast.version>5.4.0</hazelcast.version>
   </properties>
 

@@ -1,9 +1,11 @@
 package dev.anachron.adapter.hazelcast;
 
 import com.hazelcast.cp.internal.raft.impl.RaftEndpoint;
+
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
+
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 

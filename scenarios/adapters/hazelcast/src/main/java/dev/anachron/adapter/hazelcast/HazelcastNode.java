@@ -154,7 +154,8 @@ final class HazelcastNode extends HostedNode {
         Endpoint node = Endpoint.of(instruction.node());
         int size = raft.getAppliedMembers().size();
         long membersIndex = raft.state().committedGroupMembers().index();
-        // Hazelcast leaves a group two members, fills it only up to its first size, and never takes an
+        // Hazelcast leaves a group two members, fills it only up to its first size, and never takes
+        // an
         // identity back. So only initial members leave here, and only spare nodes join.
         boolean isInitial = initialMembers.contains(node);
         if (instruction instanceof Administer.TransferLeadership) {

@@ -2,6 +2,7 @@ package dev.anachron.adapter.hazelcast;
 
 import com.hazelcast.config.cp.RaftAlgorithmConfig;
 import com.hazelcast.cp.internal.raft.QueryPolicy;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
@@ -13,12 +14,14 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+
 import java.util.List;
 
 /** The Raft of Hazelcast 5.4.0, unmodified. The defaults of the settings are those of its {@code RaftAlgorithmConfig}. */
 public final class HazelcastProtocol implements Protocol {
     static {
-        // The library catches a failed assert and goes on, so with asserts it would not behave as in
+        // The library catches a failed assert and goes on, so with asserts it would not behave as
+        // in
         // production.
         HazelcastProtocol.class.getClassLoader().setPackageAssertionStatus("com.hazelcast", false);
     }
@@ -91,7 +94,8 @@ public final class HazelcastProtocol implements Protocol {
         return new RaftAlgorithmConfig()
                 .setLeaderElectionTimeoutInMillis(
                         settings.duration("election-timeout") / SimTime.millis(1))
-                .setLeaderHeartbeatPeriodInMillis(settings.duration("heartbeat") / SimTime.millis(1))
+                .setLeaderHeartbeatPeriodInMillis(
+                        settings.duration("heartbeat") / SimTime.millis(1))
                 .setMaxMissedLeaderHeartbeatCount(
                         Math.toIntExact(settings.number("missed-heartbeats")))
                 .setCommitIndexAdvanceCountToSnapshot(

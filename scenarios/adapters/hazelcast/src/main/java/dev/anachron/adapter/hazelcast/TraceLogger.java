@@ -19,7 +19,9 @@ final class TraceLogger extends AbstractLogger {
     @Override
     public void log(Level level, @Nullable String message) {
         if (isLoggable(level)) {
-            lines.accept(name(level), String.valueOf(message).strip().replace("\n\t", " ").replace('\n', ' '));
+            lines.accept(
+                    name(level),
+                    String.valueOf(message).strip().replace("\n\t", " ").replace('\n', ' '));
         }
     }
 

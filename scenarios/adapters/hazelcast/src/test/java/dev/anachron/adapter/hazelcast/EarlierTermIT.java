@@ -32,7 +32,8 @@ class EarlierTermIT {
         group.exchange(n1, n3, n4);
         List.of(n2, n5).forEach(other -> group.lose(n3, other));
 
-        // n1 leads term 3. Its entry 4 reaches only n4, but the old acknowledgement makes a majority.
+        // n1 leads term 3. Its entry 4 reaches only n4, but the old acknowledgement makes a
+        // majority.
         group.passHalfAMinute();
         n3.fire("HeartbeatTask");
         group.elect(n1, n3, n4);

@@ -31,7 +31,8 @@ class TruncatedEntryIT {
         group.passHalfAMinute();
         group.elect(n3, n2, n4, n5); // n2 refuses, and learns the term
         group.exchange(n1, n3);
-        CompletionException failure = assertThrows(CompletionException.class, () -> write.getNow(null));
+        CompletionException failure =
+                assertThrows(CompletionException.class, () -> write.getNow(null));
         assertInstanceOf(LeaderDemotedException.class, failure.getCause());
 
         // n2 wins the next term, and commits x.
