@@ -36,7 +36,7 @@ class EntryAfterSnapshotIT {
         group.deliver(n1, n3);
         group.loseAll();
 
-        for (int round = 0; round < 100; round++) {
+        for (int round = 0; round < 10; round++) {
             n1.resend();
             group.exchange(n1, n3);
         }

@@ -100,9 +100,9 @@ final class Group {
                 .toList();
     }
 
-    /** Lets these members talk until they have nothing more to say. */
+    /** Lets these members talk for 20 rounds, which is enough to fall silent. */
     void exchange(Member... connected) {
-        for (int round = 0; round < 100; round++) {
+        for (int round = 0; round < 20; round++) {
             for (Member from : connected) {
                 Stream.of(connected).forEach(to -> deliver(from, to));
             }

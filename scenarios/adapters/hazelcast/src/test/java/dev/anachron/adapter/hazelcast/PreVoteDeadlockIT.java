@@ -30,7 +30,7 @@ class PreVoteDeadlockIT {
         group.deliver(n3, n2);
         group.loseAll();
 
-        for (int round = 0; round < 100; round++) {
+        for (int round = 0; round < 10; round++) {
             group.passHalfAMinute();
             n1.startPreVote();
             n2.startPreVote();

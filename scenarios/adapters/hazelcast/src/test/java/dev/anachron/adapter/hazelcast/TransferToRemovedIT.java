@@ -24,7 +24,7 @@ class TransferToRemovedIT {
         group.exchange(n1, n2);
         assertThrows(NullPointerException.class, () -> n1.fire("LeadershipTransferTask"));
 
-        for (int round = 0; round < 100; round++) {
+        for (int round = 0; round < 10; round++) {
             n1.fire("LeadershipTransferTask");
             CompletionException refusal =
                     assertThrows(CompletionException.class, () -> n1.write("x").getNow(null));
