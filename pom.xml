@@ -69,7 +69,15 @@
     <!-- Libraries that run as nodes, in the profile `adapters`. -->
     <microraft.version>0.9</microraft.version>
     <microraft-earlier.version>0.7</microraft-earlier.version>
-    <microraft-slf4j.version>1.7.36</microraft-slf4j.version>
+    <kafka-earlier.version>4.1.1</kafka-earlier.version>
+    <kafka.version>4.2.0</kafka.version>
+    <kafka-newest.version>4.4.0</kafka-newest.version>
+    <kafka-jackson.version>2.19.2</kafka-jackson.version>
+    <!-- From 5.5.0 on, the jar on Maven Central lacks this Raft. -->
+    <hazelcast.version>5.4.0</hazelcast.version>
+    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
+    <jgroups.version>5.4.11.Final</jgroups.version>
+    <slf4j.version>1.7.36</slf4j.version>
 
     <!-- The compiler for web browsers, and what runs its JavaScript in tests; the last GraalJS for JDK 17. -->
     <teavm.version>0.16.0</teavm.version>
@@ -694,7 +702,7 @@
     <profile>
       <id>adapters</id>
       <modules>
-        <module>scenarios/adapters/microraft</module>
+        <module>scenarios/adapters</module>
       </modules>
     </profile>
 

@@ -6,27 +6,15 @@
 
   <parent>
     <groupId>dev.anachron</groupId>
-    <artifactId>anachron</artifactId>
+    <artifactId>anachron-adapters</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>anachron-hazelcast</artifactId>
   <name>Anachron: Hazelcast's Raft as nodes</name>
   <description>An adapter that runs the Raft of Hazelcast's CP subsystem under a seed.</description>
 
-  <properties>
-    <!-- From 5.5.0 on, the jar on Maven Central lacks this Raft. -->
-    <hazelcast.version>5.4.0</hazelcast.version>
-  </properties>
-
   <dependencies>
-    <dependency>
-      <groupId>dev.anachron</groupId>
-      <artifactId>anachron-scenarios</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast</artifactId>
@@ -36,7 +24,6 @@
   </dependencies>
 
   <build>
-    <finalName>anachron-hazelcast</finalName>
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -56,29 +43,6 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/hazelcast-${hazelcast.version}</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
-      <!-- The tests show faults of the release, so they run with the integration tests. -->
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>releases</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/*IT.java</include>
-              </includes>
             </configuration>
           </execution>
         </executions>

@@ -6,27 +6,15 @@
 
   <parent>
     <groupId>dev.anachron</groupId>
-    <artifactId>anachron</artifactId>
+    <artifactId>anachron-adapters</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>anachron-jgroups-raft</artifactId>
   <name>Anachron: JGroups-raft as nodes</name>
   <description>An adapter that runs the released jars of JGroups-raft under a seed.</description>
 
-  <properties>
-    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
-    <jgroups.version>5.4.11.Final</jgroups.version>
-  </properties>
-
   <dependencies>
-    <dependency>
-      <groupId>dev.anachron</groupId>
-      <artifactId>anachron-scenarios</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>org.jgroups</groupId>
       <artifactId>jgroups-raft</artifactId>
@@ -49,7 +37,6 @@
   </dependencies>
 
   <build>
-    <finalName>anachron-jgroups-raft</finalName>
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -74,33 +61,6 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/jgroups-raft-1.1.4</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
-      <!-- The tests start the program with these jars, so they run after they are packed. -->
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>releases</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/*IT.java</include>
-              </includes>
-              <systemPropertyVariables>
-                <anachron.jar>${project.basedir}/../../${build.folder}/anachron.jar</anachron.jar>
-                <anachron.adapter>${project.build.directory}</anachron.adapter>
-              </systemPropertyVariables>
             </configuration>
           </execution>
         </executions>

@@ -6,30 +6,15 @@
 
   <parent>
     <groupId>dev.anachron</groupId>
-    <artifactId>anachron</artifactId>
+    <artifactId>anachron-adapters</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>anachron-kraft</artifactId>
   <name>Anachron: KRaft as nodes</name>
   <description>An adapter that runs the released jars of Kafka's KRaft under a seed.</description>
 
-  <properties>
-    <kafka-earlier.version>4.1.1</kafka-earlier.version>
-    <kafka.version>4.2.0</kafka.version>
-    <kafka-newest.version>4.4.0</kafka-newest.version>
-    <kafka-slf4j.version>1.7.36</kafka-slf4j.version>
-    <kafka-jackson.version>2.19.2</kafka-jackson.version>
-  </properties>
-
   <dependencies>
-    <dependency>
-      <groupId>dev.anachron</groupId>
-      <artifactId>anachron-scenarios</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-    </dependency>
     <!-- Their own dependencies serve compression, tools and JSON files, which the adapter does not use. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -61,7 +46,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-      <version>${kafka-slf4j.version}</version>
+      <version>${slf4j.version}</version>
       <scope>provided</scope>
     </dependency>
     <!-- The tests use Kafka's own file for the election state, which is JSON. -->
@@ -74,7 +59,6 @@
   </dependencies>
 
   <build>
-    <finalName>anachron-kraft</finalName>
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -90,7 +74,7 @@
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka-earlier.version}</version></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka-earlier.version}</version></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka-earlier.version}</version></artifactItem>
-                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${kafka-slf4j.version}</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/kafka-raft-${kafka-earlier.version}</outputDirectory>
             </configuration>
@@ -106,7 +90,7 @@
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka.version}</version></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.version}</version></artifactItem>
-                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${kafka-slf4j.version}</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/kafka-raft-${kafka.version}</outputDirectory>
             </configuration>
@@ -122,7 +106,7 @@
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka-newest.version}</version></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka-newest.version}</version></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka-newest.version}</version></artifactItem>
-                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${kafka-slf4j.version}</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/kafka-raft-${kafka-newest.version}</outputDirectory>
             </configuration>
@@ -166,28 +150,6 @@
             </includes>
           </java>
         </configuration>
-      </plugin>
-
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>releases</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/*IT.java</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

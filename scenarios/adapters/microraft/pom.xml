@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>dev.anachron</groupId>
-    <artifactId>anachron</artifactId>
+    <artifactId>anachron-adapters</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>anachron-microraft</artifactId>
@@ -16,12 +15,6 @@
   <description>An adapter that runs the released jars of MicroRaft under a seed.</description>
 
   <dependencies>
-    <dependency>
-      <groupId>dev.anachron</groupId>
-      <artifactId>anachron-scenarios</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
@@ -31,78 +24,58 @@
   </dependencies>
 
   <build>
-    <finalName>anachron-microraft</finalName>
     <plugins>
-      <!-- The user chooses the release with a second jar, and both releases log through the same ones. -->
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Class-Path>slf4j-api-${microraft-slf4j.version}.jar slf4j-nop-${microraft-slf4j.version}.jar</Class-Path>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>releases</id>
+            <id>release</id>
             <phase>package</phase>
             <goals>
               <goal>copy</goal>
             </goals>
             <configuration>
               <artifactItems>
-                <artifactItem>
-                  <groupId>io.microraft</groupId>
-                  <artifactId>microraft</artifactId>
-                  <version>${microraft.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.microraft</groupId>
-                  <artifactId>microraft</artifactId>
-                  <version>${microraft-earlier.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-api</artifactId>
-                  <version>${microraft-slf4j.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.slf4j</groupId>
-                  <artifactId>slf4j-nop</artifactId>
-                  <version>${microraft-slf4j.version}</version>
-                </artifactItem>
+                <artifactItem><groupId>io.microraft</groupId><artifactId>microraft</artifactId><version>${microraft.version}</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></artifactItem>
               </artifactItems>
-              <outputDirectory>${project.build.directory}</outputDirectory>
+              <outputDirectory>${project.build.directory}/microraft-${microraft.version}</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>earlier-release</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>io.microraft</groupId><artifactId>microraft</artifactId><version>${microraft-earlier.version}</version></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/microraft-${microraft-earlier.version}</outputDirectory>
             </configuration>
           </execution>
         </executions>
       </plugin>
-
-      <!-- The tests start the program with these jars, so they run after they are packed. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
-            <id>default-test</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>releases</id>
+            <id>earlier-release</id>
             <phase>integration-test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
-              <includes>
-                <include>**/*IT.java</include>
-              </includes>
+              <classpathDependencyExcludes>
+                <exclude>io.microraft:microraft</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathElements>
+                <element>${project.build.directory}/microraft-${microraft-earlier.version}/microraft-${microraft-earlier.version}.jar</element>
+              </additionalClasspathElements>
               <systemPropertyVariables>
-                <anachron.jar>${project.basedir}/../../${build.folder}/anachron.jar</anachron.jar>
-                <anachron.adapter>${project.build.directory}</anachron.adapter>
+                <earlier-release>true</earlier-release>
               </systemPropertyVariables>
             </configuration>
           </execution>

@@ -87,7 +87,7 @@ record HuntText(Terminal terminal) {
         line("");
         line("Also in run " + count(sighting.run()) + ": " + sighting.symptom().title() + ".");
         line(
-                "It needs other kinds of faults than the findings above, so it may have another cause.");
+                "It differs from the findings above in its kinds of faults or its damage, so it may have another cause.");
     }
 
     void smallest(Specimen specimen, Path folder) {

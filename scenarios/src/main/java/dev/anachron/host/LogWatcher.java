@@ -40,7 +40,7 @@ public final class LogWatcher {
         out.note(new Fact.Append(version, content));
     }
 
-    /** The library has removed this entry and all later ones. */
+    /** The library has removed this entry and all later ones. Checkers take that for durable at the end of the task, so report it in the task that flushes it. */
     public void truncated(long fromIndex) {
         observeRole();
         entries.tailMap(fromIndex).clear();

@@ -26,6 +26,8 @@ final class OrderedOutbox implements Outbox {
     private enum Kind {
         SEND,
         SAVE,
+        TRUNCATION,
+        FACT,
         OTHER
     }
 
@@ -40,15 +42,27 @@ final class OrderedOutbox implements Outbox {
 
     void passTo(Outbox out) {
         boolean sent = false;
+        // Checkers take a truncation for durable, so it and the facts after it wait with its flush.
+        Deque<Effect> unsaved = new ArrayDeque<>();
         while (!effects.isEmpty()) {
             Kind kind = effects.element().kind();
             if (sent && kind == Kind.SAVE) {
+                unsaved.descendingIterator().forEachRemaining(effects::push);
                 out.setTimer(FLUSH_DUE, SimTime.MICRO);
                 return;
             }
             sent |= kind == Kind.SEND;
+            if (kind == Kind.TRUNCATION || (kind == Kind.FACT && !unsaved.isEmpty())) {
+                unsaved.add(effects.remove());
+                continue;
+            }
+            if (kind == Kind.SAVE) {
+                unsaved.forEach(fact -> fact.action().accept(out));
+                unsaved.clear();
+            }
             effects.remove().action().accept(out);
         }
+        unsaved.forEach(fact -> fact.action().accept(out));
     }
 
     @Override
@@ -73,7 +87,9 @@ final class OrderedOutbox implements Outbox {
 
     @Override
     public void note(Fact fact) {
-        effects.add(new Effect(Kind.OTHER, out -> out.note(fact)));
+        effects.add(new Effect(
+                fact instanceof Fact.Truncate ? Kind.TRUNCATION : Kind.FACT,
+                out -> out.note(fact)));
     }
 
     @Override

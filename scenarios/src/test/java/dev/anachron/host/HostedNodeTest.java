@@ -9,14 +9,17 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Draft;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Fact;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Request;
+import dev.anachron.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +38,7 @@ class HostedNodeTest {
 
     record Promise(int number) {}
 
-    private void run(String faults, Consumer<HostedNode> library) {
+    private Run run(String faults, Consumer<HostedNode> library) {
         Protocol protocol = new Protocol() {
             @Override
             public String name() {
@@ -65,7 +68,7 @@ class HostedNodeTest {
         Draft draft = Draft.of(
                 "name: t\nduration: 1s\ncluster: { protocol: hosted, nodes: 2 }\nfaults: " + faults,
                 Catalogues.with(protocol));
-        Simulation.run(draft.setup().orElseThrow(), 1);
+        return Simulation.run(draft.setup().orElseThrow(), 1);
     }
 
     private Runnable noting(HostedNode node, String what) {
@@ -126,6 +129,23 @@ class HostedNodeTest {
         assertThat(seen)
                 .containsExactlyInAnyOrder(
                         "started", "n2 got Promise[number=1]", "the disk has " + kept);
+    }
+
+    @ParameterizedTest(name = "with the faults {0}: {1}")
+    @CsvSource(
+            delimiter = '|',
+            value = {"[] | 1", "[{ when: { sent: Promise }, crash: it }] | 0"})
+    void aTruncationIsNotedOnlyIfItsFlushHappens(String faults, int truncations) {
+        Run run = run(faults, node -> {
+            node.journal().write("truncation");
+            node.log().truncated(1);
+            node.send(N2, new Promise(1));
+            node.journal().flush();
+        });
+        assertThat(run.trace()
+                        .of(TraceEvent.Noted.class)
+                        .filter(one -> one.fact() instanceof Fact.Truncate))
+                .hasSize(truncations);
     }
 
     @Test

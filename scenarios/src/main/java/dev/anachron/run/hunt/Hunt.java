@@ -57,7 +57,7 @@ public final class Hunt {
      * The result of a hunt.
      *
      * @param sightings the first run for each cause
-     * @param lookalikes runs that may share a cause with one of those, but had other kinds of faults
+     * @param lookalikes runs that may share a cause with one of those, but do not {@linkplain Sighting#repeats repeat} it
      */
     public record Result(Tried tried, List<Sighting> sightings, List<Sighting> lookalikes) {}
 

@@ -3,9 +3,12 @@ package dev.anachron.run.hunt;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.measure.BehindFor;
+import dev.anachron.engine.Simulation;
+import dev.anachron.engine.SimulationException;
 import dev.anachron.fault.Fault;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.section.ClusterReader;
 import dev.anachron.report.Limits;
 import dev.anachron.run.cause.Shrink;
 import dev.anachron.run.cause.Specimen;
@@ -68,13 +71,25 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
         Shrink.Test test = (setup, seed) -> isFair(setup, first)
                 && fails(setup, seed)
                 && !(needsFaults && fails(withoutFaults(setup), seed));
-        return draft.rewritten(Shrink.of(
+        return runnable(draft.rewritten(Shrink.of(
                         draft,
                         first,
                         test,
                         new Shrink.Budget(isOfLiveness() ? STALL_RUNS : RUNS, PATIENCE_NANOS, jobs),
                         watcher)
-                .yaml());
+                .yaml()));
+    }
+
+    /** The oracle stops at the symptom, so it misses an exception after it, which would end the whole run. */
+    private static Draft runnable(Draft smallest) {
+        try {
+            Simulation.of(smallest.setup().orElseThrow(), Long.parseLong(smallest.text("seed")))
+                    .withoutTrace()
+                    .run();
+            return smallest;
+        } catch (SimulationException | AssertionError | StackOverflowError e) {
+            return smallest.with("cluster." + ClusterReader.ON_EXCEPTION, "crash");
+        }
     }
 
     private boolean isOfLiveness() {

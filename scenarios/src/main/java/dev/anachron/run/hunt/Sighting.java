@@ -1,5 +1,6 @@
 package dev.anachron.run.hunt;
 
+import dev.anachron.check.invariant.Guard;
 import dev.anachron.load.Draft;
 import dev.anachron.spi.FailureMode;
 
@@ -41,10 +42,17 @@ public record Sighting(
                 smallest.setup().map(Demands::failures).orElse(suffered));
     }
 
-    /** Whether both may have one cause, and have the same kinds of failures. An exception has its line instead. */
+    /** Whether both may have one cause, and nothing tells them apart. An exception has its line for that. */
     public boolean repeats(Sighting other) {
         return sharesCauseWith(other)
-                && (symptom.kind() == Symptom.Kind.EXCEPTION || suffered.equals(other.suffered));
+                && (symptom.kind() == Symptom.Kind.EXCEPTION
+                        || (suffered.equals(other.suffered)
+                                && damagesLogs() == other.damagesLogs()));
+    }
+
+    /** A wrong answer from sound logs has another cause than one from damaged logs. */
+    private boolean damagesLogs() {
+        return Guard.PROMISES.contains(symptom.subject());
     }
 
     /**

@@ -188,9 +188,7 @@ class HuntTest {
         assertThat(result.sightings()).hasSize(1);
         assertThat(result.lookalikes())
                 .isNotEmpty()
-                .extracting(Sighting::suffered)
-                .doesNotHaveDuplicates()
-                .doesNotContain(result.sightings().get(0).suffered());
+                .noneMatch(result.sightings().get(0)::repeats);
     }
 
     /** Raft, except that n3 takes no more entries once it has restarted. */

@@ -107,13 +107,10 @@ final class JournalStore implements RaftStore {
 
     @Override
     public void persistLogEntries(List<LogEntry> entries) {
-        entries.forEach(this::persistLogEntry);
-    }
-
-    /** Release 0.7 calls this instead of {@link #persistLogEntries}. */
-    public void persistLogEntry(LogEntry entry) {
-        journal.write(entry);
-        log.appended(entry.getIndex(), entry.getTerm(), content(entry));
+        for (LogEntry entry : entries) {
+            journal.write(entry);
+            log.appended(entry.getIndex(), entry.getTerm(), content(entry));
+        }
     }
 
     @Override

@@ -37,7 +37,7 @@ public final class MicroRaftProtocol implements Protocol {
 
     @Override
     public Liveness liveness(Deployment deployment) {
-        return Liveness.majority(deployment);
+        return Liveness.majority(deployment).catchingUp();
     }
 
     @Override
