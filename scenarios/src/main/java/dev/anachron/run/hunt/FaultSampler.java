@@ -27,11 +27,7 @@ record FaultSampler(Stage stage, Vocabulary vocabulary, RandomStream random) {
         long fromNanos = random.chance(0.5) ? 0 : random.between(0, 2 * scales.timeoutNanos());
         RandomStream ofLeaders = random.child("leaders");
         if (LeaderChanges.arePossible(stage, vocabulary) && ofLeaders.chance(0.4)) {
-            return new Experiment(
-                    stage,
-                    ofLeaders.between(1, 999_999),
-                    new LeaderChanges(stage, ofLeaders).strikes(fromNanos),
-                    Times.moment(fromNanos + 8 * scales.timeoutNanos(), scales.latencyNanos()));
+            return new LeaderChanges(stage, ofLeaders).experiment();
         }
         return drawn(
                 random.between(1, 999_999),

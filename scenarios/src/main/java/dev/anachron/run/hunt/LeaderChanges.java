@@ -6,19 +6,24 @@ import dev.anachron.fault.Targets;
 import dev.anachron.load.Draft;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
+import dev.anachron.spi.Request;
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Faults for each of several leaders in a row: each gets a partition of its own, and perhaps an operator's instruction. So every
+ * Faults for each of several leaders in a row: a partition, or a handover to the next. So every
  * leader leaves work half done for the next, as in figure 8 of the Raft paper (Bano and others, "Twins", 2020).
  */
 record LeaderChanges(Stage stage, RandomStream random) {
 
     private static final Trees TREES = FaultSampler.TREES;
     private static final Tree.Mapping ELECTION = TREES.map("event", Cue.ELECTION.text());
+
+    private static final Tree.Mapping REQUEST =
+            TREES.map(Cue.RECEIVED.text(), Request.class.getSimpleName());
+
+    private static final int HANDOVERS = 8;
 
     static boolean arePossible(Stage stage, Vocabulary vocabulary) {
         return vocabulary.cues().contains(Cue.ELECTION)
@@ -27,57 +32,69 @@ record LeaderChanges(Stage stage, RandomStream random) {
                 && !stage.calm().cluster().shards().divided();
     }
 
-    List<Experiment.Strike> strikes(long fromNanos) {
-        TimeScales scales = stage.scales();
-        long atNanos = Times.moment(
-                fromNanos + random.between(scales.timeoutNanos() / 2, 2 * scales.timeoutNanos()),
-                scales.latencyNanos());
-        List<Experiment.Strike> strikes = new ArrayList<>(against("leader", atNanos, null));
-        long leaders = random.between(2, 5);
-        for (int nth = 1; nth <= leaders; nth++) {
-            Tree.Mapping when = nth == 1 ? ELECTION : ELECTION.with(TREES.entry("nth", nth));
-            if (random.chance(0.5)) {
-                when = when.with(TREES.entry(
-                        "after", Times.length(random.between(0, 10 * scales.latencyNanos()))));
-            }
-            strikes.addAll(against(Targets.IT, atNanos, when));
-        }
-        return strikes;
+    Experiment experiment() {
+        long timeoutNanos = stage.scales().timeoutNanos();
+        long atNanos = moment(random.between(timeoutNanos / 2, 3 * timeoutNanos));
+        boolean handsOver =
+                stage.disruptions().containsAll(List.of(Disruption.HOLD, Disruption.TRANSFER))
+                        && !stage.calm().clients().isEmpty()
+                        && random.chance(0.4);
+        return new Experiment(
+                stage,
+                random.between(1, 999_999),
+                handsOver ? handovers(atNanos) : partitions(atNanos),
+                moment(atNanos + 8 * timeoutNanos));
     }
 
-    private List<Experiment.Strike> against(String leader, long atNanos, @Nullable Tree when) {
-        Tree.Mapping start = TREES.map("at", Draft.duration(atNanos), "when", when);
-        long timeoutNanos = stage.scales().timeoutNanos();
+    private long moment(long nanos) {
+        return Times.moment(nanos, stage.scales().latencyNanos());
+    }
+
+    /** Each leader is cut off until the next is elected, and may keep a change of members to itself. */
+    private List<Experiment.Strike> partitions(long atNanos) {
         List<Experiment.Strike> strikes = new ArrayList<>();
-        if (stage.disruptions().contains(Disruption.HOLD) && random.chance(0.25)) {
-            // The leader is heard, and learns of its successor only later.
-            Tree.Mapping hold = start.with(TREES.entry(
-                    "for", Times.length(random.between(timeoutNanos / 4, 2 * timeoutNanos))));
-            strikes.add(
-                    strike(atNanos, hold, Disruption.HOLD, TREES.map("from", "all", "to", leader)));
-        } else {
+        long elections = random.between(2, 5);
+        for (int nth = 0; nth <= elections; nth++) {
+            Tree.Mapping when =
+                    nth == 0 ? null : nth == 1 ? ELECTION : ELECTION.with(TREES.entry("nth", nth));
+            if (when != null && random.chance(0.5)) {
+                when = when.with(TREES.entry(
+                        "after",
+                        Times.length(random.between(0, 10 * stage.scales().latencyNanos()))));
+            }
+            Tree.Mapping start = TREES.map("at", Draft.duration(atNanos), "when", when);
+            String leader = when == null ? "leader" : Targets.IT;
             List<String> side = stage.nodes().size() > 3 && random.chance(0.5)
                     ? List.of(leader, random.pick(stage.nodes()))
                     : List.of(leader);
             Tree.Mapping cut = start.with(TREES.entry("until", ELECTION))
-                    .with(TREES.entry("for", Times.length(3 * timeoutNanos)));
+                    .with(TREES.entry("for", Times.length(3 * stage.scales().timeoutNanos())));
             strikes.add(strike(
                     atNanos, cut, Disruption.PARTITION, List.of(side, List.of(Targets.OTHERS))));
+            if (stage.disruptions().contains(Disruption.MEMBERSHIP) && random.chance(0.5)) {
+                Tree change = TREES.map(
+                        random.chance(0.8) ? "remove" : "add", random.pick(stage.nodes()));
+                strikes.add(strike(atNanos, start, Disruption.MEMBERSHIP, change));
+            }
         }
-        List<Disruption> instructions = Stream.of(
-                        Disruption.MEMBERSHIP, Disruption.MEMBERSHIP, Disruption.TRANSFER)
-                .filter(stage.disruptions()::contains)
-                .toList();
-        if (!instructions.isEmpty() && random.chance(0.6)) {
-            Disruption kind = random.pick(instructions);
-            String node = random.pick(stage.nodes());
+        return strikes;
+    }
+
+    /** Each leader hands over while it works on a request, and gets the other nodes' messages only later. */
+    private List<Experiment.Strike> handovers(long fromNanos) {
+        List<Experiment.Strike> strikes = new ArrayList<>();
+        long timeoutNanos = stage.scales().timeoutNanos();
+        long atNanos = fromNanos;
+        for (int i = 0; i < HANDOVERS; i++) {
+            long forNanos = random.between(timeoutNanos / 4, timeoutNanos);
+            Tree.Mapping start = TREES.map("at", Draft.duration(atNanos), "when", REQUEST);
             strikes.add(strike(
                     atNanos,
-                    start,
-                    kind,
-                    kind == Disruption.TRANSFER
-                            ? node
-                            : TREES.map(random.chance(0.8) ? "remove" : "add", node)));
+                    start.with(TREES.entry("for", Times.length(forNanos))),
+                    Disruption.HOLD,
+                    TREES.map("from", "all", "to", "leader")));
+            strikes.add(strike(atNanos, start, Disruption.TRANSFER, random.pick(stage.nodes())));
+            atNanos = moment(atNanos + forNanos + timeoutNanos / 2);
         }
         return strikes;
     }

@@ -2,9 +2,11 @@ package dev.anachron.adapter.microraft;
 
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
+import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
+import dev.anachron.spi.Precondition;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
@@ -33,6 +35,19 @@ public final class MicroRaftProtocol implements Protocol {
     @Override
     public Service service(Deployment deployment) {
         return Service.BY_LEADER.reading(ConsistencyLevel.STRONG, LEASE, ConsistencyLevel.EVENTUAL);
+    }
+
+    @Override
+    public List<KeptPromises> promises() {
+        return List.of(
+                KeptPromises.of(
+                        "election-safety",
+                        "leader-append-only",
+                        "log-matching",
+                        "leader-completeness",
+                        "state-machine-safety",
+                        "durability"),
+                KeptPromises.of("linearizable").when(Precondition.reads(ConsistencyLevel.STRONG)));
     }
 
     @Override
