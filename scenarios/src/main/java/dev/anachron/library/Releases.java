@@ -124,6 +124,11 @@ final class Releases implements Protocol {
     }
 
     @Override
+    public boolean answersSums() {
+        return first.answersSums();
+    }
+
+    @Override
     public boolean usesDisks() {
         return first.usesDisks();
     }

@@ -19,8 +19,8 @@ enum MaelstromWorkload {
     LIN_KV("lin-kv", "register", "") {
         @Override
         @Nullable
-        JsonObject ask(Command command) {
-            JsonValue key = key(command.key());
+        JsonObject ask(Command command, WireNames names) {
+            JsonValue key = names.key(command.key());
             if (command instanceof Command.Read) {
                 return body("read").set("key", key);
             }
@@ -40,7 +40,7 @@ enum MaelstromWorkload {
     BROADCAST("broadcast", "cart", "removals: 0%") {
         @Override
         @Nullable
-        JsonObject ask(Command command) {
+        JsonObject ask(Command command, WireNames names) {
             return command instanceof Command.Insert insert
                     ? body("broadcast").set("message", json(insert.item()))
                     : readAll(command);
@@ -60,7 +60,7 @@ enum MaelstromWorkload {
     G_SET("g-set", "cart", "removals: 0%") {
         @Override
         @Nullable
-        JsonObject ask(Command command) {
+        JsonObject ask(Command command, WireNames names) {
             return command instanceof Command.Insert insert
                     ? body("add").set("element", json(insert.item()))
                     : readAll(command);
@@ -75,7 +75,7 @@ enum MaelstromWorkload {
     G_COUNTER("g-counter", "counter", "sums: false") {
         @Override
         @Nullable
-        JsonObject ask(Command command) {
+        JsonObject ask(Command command, WireNames names) {
             return command instanceof Command.Add add && !add.answers() && add.delta() > 0
                     ? body("add").put("delta", add.delta())
                     : readAll(command);
@@ -92,7 +92,7 @@ enum MaelstromWorkload {
     ECHO("echo", "register", "reads: 0%") {
         @Override
         @Nullable
-        JsonObject ask(Command command) {
+        JsonObject ask(Command command, WireNames names) {
             return command instanceof Command.Write write
                     ? body("echo").set("echo", said(write))
                     : null;
@@ -145,7 +145,7 @@ enum MaelstromWorkload {
     }
 
     /** The body of the request, without its number; null if there is none for this command. */
-    abstract @Nullable JsonObject ask(Command command);
+    abstract @Nullable JsonObject ask(Command command, WireNames names);
 
     /** Settings of a workload that has only these requests. */
     String example() {
@@ -176,7 +176,8 @@ enum MaelstromWorkload {
 
     /** Refuses an answer of another kind, as Maelstrom does. */
     void check(Command command, String type, RawObject answer) {
-        String asked = RawObject.of(Objects.requireNonNull(ask(command))).text("type");
+        String asked = RawObject.of(Objects.requireNonNull(ask(command, new WireNames())))
+                .text("type");
         if (type.equals("error")) {
             return;
         }
@@ -218,16 +219,6 @@ enum MaelstromWorkload {
 
     private static @Nullable JsonObject readAll(Command command) {
         return command instanceof Command.Read ? body("read") : null;
-    }
-
-    /** Maelstrom's keys are numbers: x is 0, y 1, z 2, k4 is 3. Any other key is a text. */
-    private static JsonValue key(String name) {
-        if (name.length() == 1 && name.charAt(0) >= 'x' && name.charAt(0) <= 'z') {
-            return JsonValue.of(name.charAt(0) - 'x');
-        }
-        return name.matches("k[1-9]\\d{0,8}")
-                ? JsonValue.of(Long.parseLong(name.substring(1)) - 1)
-                : JsonValue.of(name);
     }
 
     private static JsonValue json(Value value) {

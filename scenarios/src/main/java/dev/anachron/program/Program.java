@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A program that the user named on the command line.
  *
  * @param file its file
- * @param command the command that starts it; empty for WebAssembly, which runs in a sandbox
+ * @param command the command that starts it; empty for WebAssembly, which runs in a sandbox, and for sources in Go
  */
 public record Program(Path file, List<String> command) {
     private static final String WEB_ASSEMBLY = "\0asm";
@@ -30,6 +31,9 @@ public record Program(Path file, List<String> command) {
     /** The program in a file; null if the file cannot be started. */
     public static @Nullable Program in(Path file) {
         String path = file.toAbsolutePath().toString();
+        if (GoPackage.isAt(file)) {
+            return new Program(file, List.of());
+        }
         if (!Files.isRegularFile(file) || path.endsWith(".jar")) {
             return null;
         }
@@ -48,6 +52,31 @@ public record Program(Path file, List<String> command) {
         return interpreter == null
                 ? null
                 : new Program(file, List.of(Interpreters.behind(interpreter), path));
+    }
+
+    /**
+     * This program, ready to be started.
+     *
+     * @throws MisbehavedProgramException if it has to be built, and that fails
+     */
+    Program built(Consumer<String> remarks) {
+        if (!isGo()) {
+            return this;
+        }
+        try {
+            return new Program(
+                    file,
+                    List.of(new GoPackage(file)
+                            .build(TemporaryFolders.untilExit("anachron-go"), remarks)
+                            .toString()));
+        } catch (IOException e) {
+            throw new MisbehavedProgramException("it cannot be built: " + e.getMessage());
+        }
+    }
+
+    /** Such a program is built to read the virtual clock by itself. */
+    boolean isGo() {
+        return GoPackage.isAt(file);
     }
 
     /** The first four bytes; empty if there are none. */

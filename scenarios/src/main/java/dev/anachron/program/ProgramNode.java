@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * reaches the end of one of its waits.
  */
 final class ProgramNode implements Node {
-    /** The party that sends {@code init} to a node and receives the answer. */
-    private static final String STARTER = "c0";
-
     private static final long SECOND_NANOS = 1_000_000_000L;
 
     /** Maelstrom gives nodes as long to answer {@code init}. */
@@ -101,7 +98,7 @@ final class ProgramNode implements Node {
         program = run.start(context);
         setClocks();
         tell(
-                STARTER,
+                WireNames.STARTER,
                 MaelstromWorkload.body("init")
                         .put("msg_id", 1)
                         .put("node_id", context.self().name())
@@ -109,7 +106,7 @@ final class ProgramNode implements Node {
         act(program().untilQuiet(), out);
         if (speech == MaelstromWorkload.BROADCAST) {
             String names = context.settings().choice(ProgramProtocol.TOPOLOGY);
-            tell(STARTER, Topology.message(names, context.nodes()).put("msg_id", 2));
+            tell(WireNames.STARTER, Topology.message(names, context.nodes()).put("msg_id", 2));
         }
         rest(out);
     }
@@ -118,24 +115,19 @@ final class ProgramNode implements Node {
     public void onMessage(NodeId from, Message message, Outbox out) {
         setClocks();
         if (message instanceof Request request) {
-            JsonObject body = speech.ask(request.command());
+            JsonObject body = speech.ask(request.command(), run.names);
             if (body == null) {
                 throw new MisbehavedProgramException("Maelstrom's workload '" + speech.text
                         + "' has no request for '" + request.command().text()
                         + "'; expected clients with workload: " + speech.example());
             }
-            run.asks(request);
-            tell(from(request), body.put("msg_id", request.serial()));
+            tell(run.asks(request), body.put("msg_id", request.serial()));
         } else if (message instanceof Letter letter) {
             tell(letter.source() == null ? from.name() : letter.source(), letter.body());
         } else {
             return; // Maelstrom has no instructions of operators
         }
         rest(out);
-    }
-
-    private static String from(Request request) {
-        return request.client().name();
     }
 
     @Override
@@ -211,6 +203,9 @@ final class ProgramNode implements Node {
     }
 
     private void act(List<String> lines, Outbox out) {
+        if (out.keepsLog()) {
+            program().errorLines().forEach(line -> out.log("stderr", line));
+        }
         for (String line : lines) {
             if (!line.isBlank()) {
                 act(line, out);
@@ -248,7 +243,7 @@ final class ProgramNode implements Node {
             out.send(node, letter);
         } else if (Services.NAMES.contains(to)) {
             serve(to, body, out);
-        } else if (to.equals(STARTER)) {
+        } else if (to.equals(WireNames.STARTER)) {
             greeted = true;
         } else {
             answer(to, letter, out);

@@ -40,8 +40,8 @@ public final class ProgramProtocol implements Protocol {
     }
 
     ProgramProtocol(Program program, Duration patience) {
-        this.program = program;
-        this.sandboxed = program.sandboxed();
+        this.program = program.built(remarks::add);
+        this.sandboxed = this.program.sandboxed();
         this.patience = patience;
     }
 
@@ -77,6 +77,11 @@ public final class ProgramProtocol implements Protocol {
     @Override
     public Service service(Deployment deployment) {
         return Service.BY_ANY_NODE;
+    }
+
+    @Override
+    public boolean answersSums() {
+        return false;
     }
 
     @Override

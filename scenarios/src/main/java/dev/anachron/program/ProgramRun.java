@@ -7,17 +7,14 @@ import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Request;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,12 +32,14 @@ final class ProgramRun implements Protocol {
 
     private final ProgramProtocol protocol;
     private final Path folder;
+    private final boolean ofGo;
     private final @Nullable Path library;
     private final Map<NodeId, Guest> running = new ConcurrentHashMap<>();
     private final Map<String, Request> asked = new HashMap<>();
     private int starts;
 
     final Services services = new Services();
+    final WireNames names = new WireNames();
 
     /** The library that gives programs virtual time. It is compiled once. */
     private static final class Compiled {
@@ -48,9 +47,7 @@ final class ProgramRun implements Protocol {
 
         private static @Nullable Path library() {
             try {
-                Path folder = Files.createTempDirectory("anachron-clock");
-                Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder), "clock"));
-                return VirtualClock.library(folder);
+                return VirtualClock.library(TemporaryFolders.untilExit("anachron-clock"));
             } catch (IOException e) {
                 return null;
             }
@@ -59,7 +56,8 @@ final class ProgramRun implements Protocol {
 
     ProgramRun(ProgramProtocol protocol) {
         this.protocol = protocol;
-        this.library = Compiled.LIBRARY;
+        this.ofGo = protocol.program().isGo();
+        this.library = ofGo ? null : Compiled.LIBRARY;
         try {
             this.folder = Files.createTempDirectory("anachron-programs");
         } catch (IOException e) {
@@ -108,7 +106,7 @@ final class ProgramRun implements Protocol {
         environment.put("PYTHONHASHSEED", "0");
         try {
             VirtualClock clock = null;
-            if (library != null) {
+            if (library != null || ofGo) {
                 clock = new VirtualClock(own, seed);
                 clock.set(context.clock().nowNanos(), context.clock().wallNanos());
                 clock.putInto(environment, library);
@@ -124,8 +122,11 @@ final class ProgramRun implements Protocol {
         }
     }
 
-    void asks(Request request) {
-        asked.put(request.client().name(), request);
+    /** Returns the name under which programs know its client. */
+    String asks(Request request) {
+        String client = names.client(request.client().name());
+        asked.put(client, request);
+        return client;
     }
 
     /** The last request of this client; null if there is none. */
@@ -139,7 +140,7 @@ final class ProgramRun implements Protocol {
                 + " did), so runs with the same seed can differ"
                 + (library == null
                         ? "; with a C compiler (cc) on Linux it gets virtual time"
-                        : ""));
+                        : "; for a program in Go, give --with its sources"));
     }
 
     @Override
@@ -147,14 +148,6 @@ final class ProgramRun implements Protocol {
         ALL.remove(this);
         running.values().forEach(Guest::end);
         running.clear();
-        delete(folder);
-    }
-
-    private static void delete(Path folder) {
-        try (Stream<Path> all = Files.walk(folder)) {
-            all.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-        } catch (IOException | UncheckedIOException e) {
-            folder.toFile().deleteOnExit(); // it is deleted when temporary files are cleaned up
-        }
+        TemporaryFolders.delete(folder);
     }
 }

@@ -8,6 +8,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -82,6 +85,30 @@ record RawObject(Map<String, String> values) implements JsonValue {
         in.skipChildren();
         in.finishToken();
         return text.substring(begin, (int) in.currentLocation().getCharOffset());
+    }
+
+    /** One text for all ways to write this JSON value: without spaces or needless escapes, and with fields in order. */
+    static String canonical(String raw) {
+        if (raw.startsWith("{")) {
+            try {
+                return new TreeMap<>(of(raw).values)
+                        .entrySet().stream()
+                                .map(field -> JsonValue.of(field.getKey()).line() + ":"
+                                        + canonical(field.getValue()))
+                                .collect(Collectors.joining(",", "{", "}"));
+            } catch (MalformedException e) {
+                throw new IllegalStateException("a part of a message is no JSON", e);
+            }
+        }
+        List<String> items = raw.startsWith("[") ? items(raw) : null;
+        if (items != null) {
+            return items.stream()
+                    .map(RawObject::canonical)
+                    .collect(Collectors.joining(",", "[", "]"));
+        }
+        return raw.contains("\\")
+                ? JsonValue.of(Objects.requireNonNull(string(raw))).line()
+                : raw;
     }
 
     /** The content of a JSON string; null if this is not a string. */

@@ -43,6 +43,7 @@ final class RunningProgram implements Guest {
     /** In a whole run, since the file is kept until its end. */
     private static final long ERRORS_AT_MOST = 1L << 30;
 
+    private static final int ERRORS_AT_ONCE = 1 << 20;
     private static final int LAST_WORDS = 5;
     private static final int LAST_BYTES = 4096;
     private static final long PAUSE_NANOS = 50_000;
@@ -74,6 +75,7 @@ final class RunningProgram implements Guest {
     private boolean hasSpoken;
     private byte[] read = new byte[1 << 16];
     private int length;
+    private long errorsRead;
 
     /**
      * Starts the process.
@@ -220,6 +222,34 @@ final class RunningProgram implements Guest {
     }
 
     @Override
+    public List<String> errorLines() {
+        long end = errors.toFile().length();
+        if (end == errorsRead) {
+            return List.of();
+        }
+        try (RandomAccessFile file = new RandomAccessFile(errors.toFile(), "r")) {
+            long begin = Math.max(Math.min(errorsRead, end), end - ERRORS_AT_ONCE);
+            byte[] fresh = new byte[(int) (end - begin)];
+            file.seek(begin);
+            file.readFully(fresh);
+            int whole = wholeLines(fresh, fresh.length);
+            errorsRead = begin + whole;
+            return new String(fresh, 0, whole, StandardCharsets.UTF_8).lines().toList();
+        } catch (IOException e) {
+            return List.of(); // the program has cut the file short
+        }
+    }
+
+    /** The number of bytes up to the last line break. */
+    private static int wholeLines(byte[] bytes, int length) {
+        int end = length;
+        while (end > 0 && bytes[end - 1] != '\n') {
+            end--;
+        }
+        return end;
+    }
+
+    @Override
     public String unfinished() {
         return length == 0 ? "" : new String(read, 0, length, StandardCharsets.UTF_8);
     }
@@ -258,10 +288,7 @@ final class RunningProgram implements Guest {
 
     /** All complete lines. An incomplete last line stays for later. */
     private List<String> lines() {
-        int end = length;
-        while (end > 0 && read[end - 1] != '\n') {
-            end--;
-        }
+        int end = wholeLines(read, length);
         if (end == 0) {
             return List.of();
         }

@@ -38,7 +38,7 @@ final class Services {
     }
 
     private static JsonObject onStore(Map<String, String> store, RawObject request) {
-        String key = String.valueOf(request.raw("key"));
+        String key = key(request);
         String held = store.get(key);
         String type = String.valueOf(request.text("type"));
         return switch (type) {
@@ -60,11 +60,20 @@ final class Services {
         if (held == null && !"true".equals(request.raw("create_if_not_exists"))) {
             return noKey();
         }
-        if (held != null && !held.equals(request.raw("from"))) {
+        // Maelstrom compares values, so spaces and the order of fields do not count (service.clj).
+        String from = String.valueOf(request.raw("from"));
+        if (held != null
+                && !held.equals(from)
+                && !RawObject.canonical(held).equals(RawObject.canonical(from))) {
             return error(22, "the value is another one");
         }
         store.put(key, String.valueOf(request.raw("to")));
         return MaelstromWorkload.body("cas_ok");
+    }
+
+    /** Equal values give equal texts. */
+    private static String key(RawObject request) {
+        return RawObject.canonical(String.valueOf(request.raw("key")));
     }
 
     private static JsonObject noKey() {
@@ -129,7 +138,7 @@ final class Services {
             merge(any(random), any(random));
             Replica replica = any(random);
             Map<String, String> store = new HashMap<>();
-            String key = String.valueOf(request.raw("key"));
+            String key = key(request);
             Stamped before = replica.held.get(key);
             if (before != null) {
                 store.put(key, before.value);

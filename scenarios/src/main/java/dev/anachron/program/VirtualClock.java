@@ -80,10 +80,16 @@ final class VirtualClock {
         }
     }
 
-    /** Adds the environment variables that the program needs. */
-    void putInto(Map<String, String> environment, Path library) {
-        String others = System.getenv("LD_PRELOAD");
-        environment.put("LD_PRELOAD", library + (others == null ? "" : " " + others));
+    /**
+     * Adds the environment variables that the program needs.
+     *
+     * @param library null for a program that reads the page by itself
+     */
+    void putInto(Map<String, String> environment, @Nullable Path library) {
+        if (library != null) {
+            String others = System.getenv("LD_PRELOAD");
+            environment.put("LD_PRELOAD", library + (others == null ? "" : " " + others));
+        }
         environment.put("ANACHRON_CLOCK", file.toString());
     }
 

@@ -16,11 +16,12 @@ class MaelstromWorkloadTest {
 
     @Test
     void aCounterThatGrowsIsNeverAskedToShrink() {
-        assertThat(Objects.requireNonNull(
-                                MaelstromWorkload.G_COUNTER.ask(new Command.Add("likes", 2, false)))
+        assertThat(Objects.requireNonNull(MaelstromWorkload.G_COUNTER.ask(
+                                new Command.Add("likes", 2, false), new WireNames()))
                         .line())
                 .isEqualTo("{\"type\":\"add\",\"delta\":2}");
-        assertThat(MaelstromWorkload.G_COUNTER.ask(new Command.Add("likes", -2, false)))
+        assertThat(MaelstromWorkload.G_COUNTER.ask(
+                        new Command.Add("likes", -2, false), new WireNames()))
                 .isNull();
     }
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.anachron.base.Value;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.guest.Sandbox;
+import dev.anachron.history.Operation;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
@@ -137,6 +139,64 @@ class ProgramTest {
                 .contains("n1", "n2", "n3")
                 .hasSizeGreaterThan(50);
         assertThat(run(GOSSIP, file).trace().hash()).isEqualTo(first.trace().hash());
+    }
+
+    /** The build names a Go with {@code -Danachron.go}; without one this is skipped. */
+    @Test
+    void sourcesInGoRunInVirtualTimeAndRepeat() throws IOException, InvalidScenarioException {
+        assumeTrue(System.getProperty("anachron.go") != null, "no Go is named");
+        Path file = write("gossip.go", resource("gossip.go"));
+        Run first = run(GOSSIP, file);
+        assertThat(first.trace()
+                        .of(TraceEvent.Sent.class)
+                        .filter(sent -> sent.message().type().equals("merge")))
+                .hasSizeBetween(90, 180);
+        assertThat(first.trace().log())
+                .extracting(
+                        line -> line.atNanos() / 1_000_000 + " " + line.node() + " " + line.text())
+                .contains("1500 n1 it is 2020-01-01 00:00:01.500");
+        assertThat(run(GOSSIP, folder).trace().hash()).isEqualTo(first.trace().hash());
+
+        write("gossip.go", "package main\nfunc main() { missing() }\n");
+        assertThatThrownBy(() -> run(GOSSIP, file))
+                .hasMessageContainingAll("'go build' has failed", "gossip.go:2:15");
+    }
+
+    @Test
+    void anUnknownGoIsNamed() {
+        assertThatThrownBy(() -> new GoOverlay(folder, "go1.19").writeTo(folder))
+                .hasMessageContainingAll("go1.19", "expected Go 1.23 to");
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "lin-kv    | write: { x: 1 }; write: { x: 2 }; read: x           | 2",
+                "lin-kv    | write: { x: 1 }; write: { k1: 2 }; read: x          | 1",
+                "g-counter | add: { likes: 1 }; add: { likes: 2 }; read: likes | 3"
+            })
+    void valuesAndNamesAreTakenAsMaelstromTakesThem(String workload, String steps, long read)
+            throws IOException, InvalidScenarioException {
+        assumeTrue(isThere("python3"), "Python is not installed");
+        StringBuilder yaml = new StringBuilder("name: t\nduration: 1s\nclients: [{ name: c0 }]\n"
+                + "cluster: { protocol: program, nodes: 1, settings: { workload: " + workload
+                + " } }\nscript:\n");
+        int millis = 0;
+        for (String step : steps.split(";")) {
+            millis += 100;
+            yaml.append("  - { at: " + millis + "ms, client: c0, " + step + " }\n");
+        }
+        Run run = run(yaml.toString(), write("store.py", resource("store.py")));
+        assertThat(run.history().operations())
+                .allMatch(Operation::ok)
+                .last()
+                .extracting(Operation::value)
+                .isEqualTo(Value.of(read));
+        assertThat(run.trace().log())
+                .extracting(line -> line.atNanos() + " " + line.text())
+                .startsWith("0 got init")
+                .endsWith("301000000 got read");
     }
 
     /** Its processes sleep, wake and end at moments that only the machine decides. */

@@ -30,6 +30,9 @@ public interface Guest {
      */
     List<String> untilQuiet();
 
+    /** The lines that it has written to its standard error since this was last asked. Of a flood, only the last ones. */
+    List<String> errorLines();
+
     /** The beginning of a line that it has not ended yet; empty if there is none. */
     String unfinished();
 

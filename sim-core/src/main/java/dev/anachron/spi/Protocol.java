@@ -72,6 +72,11 @@ public interface Protocol extends EarlierHooks {
         return false;
     }
 
+    /** Whether the answer to an addition has the new sum. */
+    default boolean answersSums() {
+        return true;
+    }
+
     /** Whether nodes save anything. If not, the settings of their disks have no effect. */
     default boolean usesDisks() {
         return true;

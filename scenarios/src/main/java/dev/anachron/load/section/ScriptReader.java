@@ -307,7 +307,10 @@ public final class ScriptReader {
                 Fields.scalar(new Tree.Scalar(entry.place(), entry.key()), Names::key, problems);
         if (function.equals("add")) {
             Long delta = Fields.scalar(entry.value(), Quantities::whole, problems);
-            return key == null || delta == null ? null : new Command.Add(key, delta);
+            return key == null || delta == null
+                    ? null
+                    : new Command.Add(
+                            key, delta, cluster == null || cluster.protocol().answersSums());
         }
         List<Value> values = values(entry.value(), function.equals("cas") ? 2 : 1, example);
         if (key == null || values == null) {

@@ -87,6 +87,11 @@ final class SandboxedProgram implements Guest {
     }
 
     @Override
+    public List<String> errorLines() {
+        return system.errorLines();
+    }
+
+    @Override
     public String unfinished() {
         return system.unfinished();
     }

@@ -63,6 +63,7 @@ final class SystemCalls {
     private int inputTo;
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    private int errorsUnread;
 
     /** The program has ended itself. */
     static final class ExitException extends RuntimeException {
@@ -132,6 +133,22 @@ final class SystemCalls {
 
     String unfinished() {
         return output.size() == 0 ? "" : output.toString(StandardCharsets.UTF_8);
+    }
+
+    List<String> errorLines() {
+        if (errorsUnread == 0) {
+            return List.of();
+        }
+        byte[] all = errors.toByteArray();
+        int begin = all.length - Math.min(errorsUnread, all.length);
+        int end = all.length;
+        while (end > begin && all[end - 1] != '\n') {
+            end--;
+        }
+        errorsUnread = all.length - end;
+        return new String(all, begin, end - begin, StandardCharsets.UTF_8)
+                .lines()
+                .toList();
     }
 
     String lastWords() {
@@ -265,6 +282,9 @@ final class SystemCalls {
         if (output.size() > OUTPUT_AT_MOST) {
             throw new MisbehavedProgramException("the program floods: it wrote more than "
                     + (OUTPUT_AT_MOST >> 20) + " MB without a pause");
+        }
+        if (in[0] == ERRORS) {
+            errorsUnread = Math.min(errors.size(), errorsUnread + written);
         }
         if (errors.size() > 2 * ERRORS_KEPT) {
             byte[] all = errors.toByteArray();

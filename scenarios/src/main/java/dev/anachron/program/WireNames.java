@@ -1,0 +1,50 @@
+package dev.anachron.program;
+
+import dev.anachron.codec.json.JsonValue;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** What the programs of one run call the scenario's objects and clients. No two get the same name. */
+final class WireNames {
+    /** The party that sends {@code init} to a node and receives the answer. */
+    static final String STARTER = "c0";
+
+    /** Above the number of any name such as {@code k4}. */
+    private static final long SPARE_NUMBERS = 1_000_000_000L;
+
+    private final Map<String, Long> keys = new HashMap<>();
+    private final Set<Long> numbers = new HashSet<>();
+    private final Map<String, String> clients = new HashMap<>();
+    private final Set<String> parties = new HashSet<>(Services.NAMES);
+
+    WireNames() {
+        parties.add(STARTER);
+    }
+
+    /** Maelstrom's keys are numbers: x is 0, y 1, z 2, k4 is 3. Any other key is a text. */
+    JsonValue key(String name) {
+        if (!name.matches("[xyz]|k[1-9]\\d{0,8}")) {
+            return JsonValue.of(name);
+        }
+        return JsonValue.of(keys.computeIfAbsent(name, unused -> {
+            long usual = name.length() == 1
+                    ? name.charAt(0) - 'x'
+                    : Long.parseLong(name.substring(1)) - 1;
+            return numbers.add(usual) ? usual : SPARE_NUMBERS + usual;
+        }));
+    }
+
+    /** Its own name, unless that is taken. */
+    String client(String name) {
+        return clients.computeIfAbsent(name, unused -> {
+            String free = name;
+            while (!parties.add(free)) {
+                free += "0";
+            }
+            return free;
+        });
+    }
+}
