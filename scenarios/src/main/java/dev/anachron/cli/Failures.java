@@ -13,6 +13,7 @@ import dev.anachron.load.Problem;
 import dev.anachron.load.UnreadableFileException;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.DamagedResultException;
+import dev.anachron.rewrite.UnsimulatedCallException;
 import dev.anachron.run.cause.NothingBrokenException;
 import dev.anachron.run.explore.UnexplorableException;
 import dev.anachron.run.hunt.UnhuntableException;
@@ -110,6 +111,8 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
         if (e instanceof SimulationException
                 && (e.getCause() == null
                         || e.getCause() instanceof MisbehavedProgramException
+                        || (e.getCause() instanceof UnsimulatedCallException
+                                && lineAtFault(e) == null)
                         || e.getCause().getStackTrace().length == 0)) { // Java omits it in hot code
             err.println("anachron: the simulation cannot go on: " + e.getMessage());
             return Exit.USAGE;

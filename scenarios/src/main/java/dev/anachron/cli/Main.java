@@ -45,7 +45,7 @@ public final class Main {
             err.println("anachron: this needs " + tooMuchMemory() + "; " + smaller(args)
                     + ", or give Java more, for example ANACHRON_JAVA_OPTS=-Xmx8g ./anachron …");
             return Exit.USAGE;
-        } catch (StackOverflowError e) {
+        } catch (StackOverflowError | LinkageError e) {
             return failures.ownFault(e, err);
         } finally {
             out.flush();

@@ -1,24 +1,38 @@
 package dev.anachron.host;
 
+import dev.anachron.rewrite.UnsimulatedCallException;
+import java.lang.ref.Reference;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayDeque;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +51,10 @@ final class FieldCopy {
         try {
             return Objects.requireNonNull(copy(object));
         } catch (ReflectiveOperationException | IllegalArgumentException e) {
-            throw new IllegalStateException(
+            throw new UnsimulatedCallException(
                     "its release cannot read the " + object.getClass().getSimpleName()
                             + " of the other one: " + e
-                            + "; expected that the adapter sends and writes bytes in the library's own format",
-                    e);
+                            + "; expected that the adapter sends and writes bytes in the library's own format");
         }
     }
 
@@ -73,29 +86,102 @@ final class FieldCopy {
         return type.isRecord() ? record(object, type) : fields(object, type);
     }
 
-    /** Other objects of Java are taken to be values. */
+    /** An object of Java is shared, unless it holds one of the library. */
     private Object container(Object object) throws ReflectiveOperationException {
         if (object instanceof Optional<?> optional) {
             return Optional.ofNullable(copy(optional.orElse(null)));
+        } else if (object instanceof AtomicReference<?> reference) {
+            return new AtomicReference<>(copy(reference.get()));
+        } else if (object instanceof Map.Entry<?, ?> entry) {
+            return new AbstractMap.SimpleEntry<>(copy(entry.getKey()), copy(entry.getValue()));
         } else if (object instanceof Map<?, ?> map) {
-            Map<Object, Object> copy =
-                    map instanceof SortedMap ? new TreeMap<>() : new LinkedHashMap<>();
-            for (Map.Entry<?, ?> entry : map.entrySet()) {
-                copy.put(copy(entry.getKey()), copy(entry.getValue()));
-            }
-            return copy;
+            return map(map);
         } else if (object instanceof Collection<?> items) {
-            Collection<Object> copy = items instanceof SortedSet
-                    ? new TreeSet<>()
-                    : items instanceof Set
-                            ? new LinkedHashSet<>()
-                            : items instanceof ArrayDeque ? new ArrayDeque<>() : new ArrayList<>();
-            for (Object item : items) {
-                copy.add(copy(item));
-            }
-            return copy;
+            return collection(items);
+        } else if (object instanceof Throwable
+                || object instanceof Future<?>
+                || object instanceof Reference<?>) {
+            throw new NoSuchFieldException(
+                    "Java hides what a " + object.getClass().getName() + " holds");
         }
         return object;
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the copies have the types of the originals
+    private Object map(Map<?, ?> map) throws ReflectiveOperationException {
+        List<Object> keys = copies(map.keySet());
+        List<Object> values = copies(map.values());
+        if (areShared(map.keySet(), keys)
+                && areShared(map.values(), values)
+                && !(map instanceof EnumMap)) {
+            return map;
+        }
+        Map copy;
+        if (map instanceof SortedMap<?, ?> sorted) {
+            Comparator order = (Comparator) copy(sorted.comparator());
+            copy = map instanceof ConcurrentMap
+                    ? new ConcurrentSkipListMap<>(order)
+                    : new TreeMap<>(order);
+        } else if (map instanceof EnumMap) {
+            if (keys.isEmpty()) {
+                throw new NoSuchFieldException("Java hides the enum of an empty EnumMap");
+            }
+            copy = new EnumMap<>(((Enum) keys.get(0)).getDeclaringClass());
+        } else {
+            copy = (Map) emptyLike(map, new LinkedHashMap<>());
+        }
+        for (int i = 0; i < keys.size(); i++) {
+            copy.put(keys.get(i), values.get(i));
+        }
+        return copy;
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the copies have the types of the originals
+    private Object collection(Collection<?> items) throws ReflectiveOperationException {
+        List<Object> copied = copies(items);
+        if (areShared(items, copied)) {
+            return items;
+        } else if (items instanceof EnumSet) {
+            return EnumSet.copyOf((Collection) copied);
+        }
+        Collection copy;
+        if (items instanceof SortedSet<?> sorted) {
+            Comparator order = (Comparator) copy(sorted.comparator());
+            copy = items instanceof ConcurrentSkipListSet
+                    ? new ConcurrentSkipListSet<>(order)
+                    : new TreeSet<>(order);
+        } else if (items instanceof PriorityQueue<?> queue) {
+            copy = new PriorityQueue<>((Comparator) copy(queue.comparator()));
+        } else {
+            copy = (Collection) emptyLike(
+                    items, items instanceof Set ? new LinkedHashSet<>() : new ArrayList<>());
+        }
+        copy.addAll(copied);
+        return copy;
+    }
+
+    private List<Object> copies(Collection<?> items) throws ReflectiveOperationException {
+        List<Object> all = new ArrayList<>();
+        for (Object item : items) {
+            all.add(copy(item));
+        }
+        return all;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an equal copy still has the other release's class
+    private static boolean areShared(Collection<?> items, List<Object> copied) {
+        Iterator<Object> copy = copied.iterator();
+        return items.stream().allMatch(item -> item == copy.next());
+    }
+
+    /** Views and immutable collections have no public constructor, and no field has their type. */
+    private static Object emptyLike(Object container, Object otherwise)
+            throws ReflectiveOperationException {
+        try {
+            return container.getClass().getConstructor().newInstance();
+        } catch (NoSuchMethodException | IllegalAccessException e) {
+            return otherwise;
+        }
     }
 
     private Object record(Object object, Class<?> type) throws ReflectiveOperationException {
@@ -116,6 +202,16 @@ final class FieldCopy {
     }
 
     private Object fields(Object object, Class<?> type) throws ReflectiveOperationException {
+        for (Class<?> one = type; one != null; one = one.getSuperclass()) {
+            if (FieldText.isOfJava(one)
+                    && Stream.of(one.getDeclaredFields())
+                            .anyMatch(field ->
+                                    (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT))
+                                            == 0)) {
+                throw new NoSuchFieldException("Java hides the fields that " + type.getName()
+                        + " has from " + one.getName());
+            }
+        }
         Object copy = blank(type);
         copies.put(object, copy);
         Map<String, Field> from = fieldsOf(object.getClass());

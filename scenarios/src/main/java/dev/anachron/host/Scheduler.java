@@ -26,8 +26,8 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An executor with one thread, made of a node's timers. As in the JDK, an exception of a task with a future stays in that
- * future. One of {@link #execute} is an exception of the node.
+ * An executor with one thread, made of a node's timers. An exception of a task is one of the node, since hardly anybody looks
+ * into the future of a {@link Runnable}. Only that of a {@link Callable} stays in its future.
  */
 final class Scheduler extends AbstractExecutorService implements ScheduledExecutorService {
     private static final Timer NEXT_TASK = new Due("NextTask", 0);
@@ -77,6 +77,7 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
         /** From the moment at which it was due to the next one; null if it runs once. */
         private final @Nullable LongUnaryOperator next;
 
+        private final boolean hasResult;
         private long dueNanos;
 
         Task(Object code, Callable<V> callable, @Nullable LongUnaryOperator next) {
@@ -86,6 +87,7 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
             boolean named = !type.isSynthetic() && !type.isAnonymousClass();
             this.timer = new Due(named ? type.getSimpleName() : "Task", ++tasks);
             this.next = next;
+            this.hasResult = code.equals(callable);
         }
 
         Task<V> at(long nanos) {
@@ -108,11 +110,15 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
             }
         }
 
-        /** Few callers ever look into the future. */
         @Override
         protected void setException(Throwable thrown) {
-            Environment.log("warn", () -> "A task has failed", thrown);
             super.setException(thrown);
+            if (thrown instanceof Error error) {
+                throw error;
+            } else if (!hasResult && thrown instanceof RuntimeException exception) {
+                throw exception;
+            }
+            Environment.log("warn", () -> "A task has left an exception in its future", thrown);
         }
 
         @Override

@@ -7,6 +7,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
+import dev.anachron.engine.SimulationException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Nearest;
 import dev.anachron.report.Judged;
@@ -95,6 +96,13 @@ final class TrialRunner {
             Map<String, Verdict> asked = new LinkedHashMap<>();
             promises.forEach(promise -> asked.put(promise, all.get(promise)));
             return asked;
+        } catch (SimulationException e) {
+            throw e.withSeed(loaded.scenario().seed());
+        } catch (AssertionError e) {
+            throw new AssertionError(
+                    e.getMessage() + " (an assertion of a node, seed "
+                            + loaded.scenario().seed() + ")",
+                    e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

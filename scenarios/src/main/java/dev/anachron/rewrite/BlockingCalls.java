@@ -10,14 +10,18 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /** Calls that wait only sometimes. They are refused when they would. */
 public final class BlockingCalls {
+    private static final long LOCK_SECONDS = 5;
+
     private BlockingCalls() {}
 
     static String blocks(String call) {
-        return "blocks in " + call + ", and nothing else can run meanwhile";
+        return "blocks in " + call
+                + ", and nothing else can run meanwhile; expected a later task for the node's executor()";
     }
 
     private static void refuseIf(boolean waits, String call) {
@@ -83,6 +87,23 @@ public final class BlockingCalls {
     public static <T> void put(BlockingQueue<T> queue, T item) throws InterruptedException {
         refuseIf(queue.remainingCapacity() == 0, "BlockingQueue.put");
         queue.put(item);
+    }
+
+    /** Another run of this process may hold a static lock for a moment, so only a long wait is refused. */
+    @InsteadOf(Lock.class)
+    @SuppressWarnings("LockNotBeforeTry") // its caller unlocks
+    public static void lock(Lock lock) {
+        try {
+            if (lock.tryLock() || lock.tryLock(LOCK_SECONDS, TimeUnit.SECONDS)) {
+                return;
+            }
+            Environment.refuse(blocks("Lock.lock"));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (UnsupportedOperationException e) {
+            // Such a lock of the library itself waits by a call that is rewritten, too.
+        }
+        lock.lock();
     }
 
     @InsteadOf(Semaphore.class)

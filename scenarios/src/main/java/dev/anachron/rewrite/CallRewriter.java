@@ -19,9 +19,21 @@ final class CallRewriter extends MethodVisitor {
     private final BiPredicate<String, Class<?>> isSubtype;
     private final Set<Label> passed = new HashSet<>();
 
-    CallRewriter(MethodVisitor next, BiPredicate<String, Class<?>> isSubtype) {
+    /** A lambda may be the body of a loop of Java's, such as that of a stream. */
+    private final boolean isLambda;
+
+    CallRewriter(MethodVisitor next, BiPredicate<String, Class<?>> isSubtype, boolean isLambda) {
         super(Opcodes.ASM9, next);
         this.isSubtype = isSubtype;
+        this.isLambda = isLambda;
+    }
+
+    @Override
+    public void visitCode() {
+        super.visitCode();
+        if (isLambda) {
+            call(Environment.class, "iterate", "()V");
+        }
     }
 
     private void call(Class<?> type, String method, String descriptor) {

@@ -96,7 +96,7 @@ final class ClassRewriter extends ClassVisitor {
         } else if (method.equals("<init>") && needsHashCode) {
             next = new Constructor(next);
         }
-        return new CallRewriter(next, isSubtype);
+        return new CallRewriter(next, isSubtype, method.startsWith("lambda$"));
     }
 
     @Override

@@ -4,7 +4,7 @@ package dev.anachron.rewrite;
 public final class UnsimulatedCallException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    UnsimulatedCallException(String what) {
+    public UnsimulatedCallException(String what) {
         super(what);
     }
 }

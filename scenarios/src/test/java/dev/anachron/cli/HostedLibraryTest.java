@@ -154,6 +154,32 @@ class HostedLibraryTest {
                                 .contains("n2", "1.0 hears 2.0 Count[number=1, mood=GLAD]"));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "var set = new TreeSet<Mood>(Comparator.reverseOrder()); set.addAll(List.of(Mood.values())); Object more = set; | TreeSet [SAD, GLAD]",
+                "Object more = new java.util.concurrent.ConcurrentHashMap<>(Map.of(1, Mood.SAD)); | ConcurrentHashMap {1=SAD}",
+                "Object more = new EnumMap<>(Map.of(Mood.SAD, 1));  | EnumMap {SAD=1}",
+                "Object more = new IllegalStateException() {};      | its release cannot read the Greeting"
+            })
+    void whatPassesBetweenReleasesIsTheSameOrRefused(String deed, String heard) throws IOException {
+        release("1.0", deed + " greeting.about = List.of(greeting.about.get(0), more);");
+        jar(
+                "greeter-2.0",
+                "Greeter.java",
+                LIBRARY.replace("DEED", deed)
+                        .replace(
+                                "Greeting greeting = (Greeting) heard;",
+                                "Greeting greeting = (Greeting) heard; Object more = greeting.about.get(greeting.about.size() - 1);"
+                                        + " System.out.println(more.getClass().getSimpleName() + ' ' + more);"));
+        scenario(
+                "cluster: { protocol: greeter, nodes: 2, versions: { new: { nodes: [n2], settings: { release: 2.0 } } } }");
+        int code = anachron("run", "greeter-1.0.jar", "greeter-2.0.jar");
+        assertThat(code).as(said).isIn(0, 2);
+        assertThat(code == 0 ? result("trace.jsonl") : said).contains(heard);
+    }
+
     @Test
     void aReleaseThatWasNotGivenIsNamed() throws IOException {
         scenario("cluster: { protocol: greeter, nodes: 2, settings: { release: 2.0 } }");
@@ -198,6 +224,14 @@ class HostedLibraryTest {
     void aMissingJarAndAWrongReleaseAreNamed() throws IOException {
         assertThat(anachron("run")).isEqualTo(2);
         assertThat(said).contains("at 0.000", "n1 failed", "a jar is missing", "greeter/Greeter");
+
+        jar(
+                "adapter",
+                "Greeters.java",
+                ADAPTER.replace(
+                        "return new HostedNode", "Greeter.Mood.values(); return new HostedNode"));
+        assertThat(anachron("run")).isEqualTo(2);
+        assertThat(said).contains("n1 cannot be made: a jar is missing", "greeter/Greeter");
 
         jar("greeter-3.0", "Greeter.java", LIBRARY.replace("greet(", "hello(").replace("DEED", ""));
         assertThat(anachron("run", "greeter-3.0.jar")).isEqualTo(2);

@@ -66,6 +66,13 @@ class OwnSystemGuideTest {
     }
 
     @Test
+    void anExceptionNamesItsSeed() throws Exception {
+        assertThat(failure(code ->
+                        code.replace("values.put(key, value);", "Thread.currentThread().start();")))
+                .contains("n1 failed", "starts a thread", "(seed 1)");
+    }
+
+    @Test
     void withTheFlushItPasses() throws Exception {
         assertThat(failure(OwnSystemGuideTest::flushing)).isEmpty();
     }

@@ -23,6 +23,7 @@ import dev.anachron.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,19 @@ class HostedNodeTest {
                         "later at 250",
                         "tick at 300",
                         "tick at 500");
+    }
+
+    @Test
+    void anExceptionOfATaskIsTheNodesUnlessAResultIsAwaited() {
+        Runnable failing = () -> {
+            throw new IllegalStateException("torn");
+        };
+        assertThat(catchThrowable(() -> run(
+                        "[]",
+                        node -> node.executor().scheduleAtFixedRate(failing, 5, 5, MILLISECONDS))))
+                .hasMessageContainingAll("at 0.005", "n1 failed", "torn");
+        Run run = run("[]", node -> node.executor().submit(Executors.callable(failing)));
+        assertThat(run.trace().log()).singleElement().asString().contains("in its future", "torn");
     }
 
     @Test

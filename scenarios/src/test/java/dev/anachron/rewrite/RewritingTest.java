@@ -211,6 +211,8 @@ class RewritingTest {
                 new LinkedBlockingQueue<>().poll(5, TimeUnit.MILLISECONDS)     => it blocks in BlockingQueue.poll
                 try { Thread.sleep(5); } catch (Throwable ignored) { } ;       => it blocks in Thread.sleep
                 for (int i = 0; i < 30_000_000 && System.nanoTime() < 8; i++) ; => it spins: its loops have turned 20,000,000 times
+                IntStream.iterate(0, i -> i + 1).limit(30_000_000).sum()       => it spins
+                var both = new ReentrantReadWriteLock(); both.readLock().lock(); both.writeLock().lock(); => it blocks in Lock.lock
                 Broken.NUMBER                                                  => a class cannot be initialized: java.lang.NumberFormat
                 """,
                 (piece, expected) -> assertThatThrownBy(() -> piece.in(new Node(1)))

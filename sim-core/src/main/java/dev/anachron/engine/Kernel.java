@@ -413,6 +413,12 @@ final class Kernel implements FaultCounters {
                     loop.nowNanos(),
                     process.id + " cannot be made: " + SimulationException.reason(e),
                     e);
+        } catch (LinkageError e) {
+            throw new SimulationException(
+                    loop.nowNanos(),
+                    process.id + " cannot be made: a jar is missing, or is of another release: "
+                            + e,
+                    e);
         }
         if (node == null) {
             throw new SimulationException(

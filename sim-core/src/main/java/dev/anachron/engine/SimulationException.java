@@ -18,6 +18,15 @@ public final class SimulationException extends RuntimeException {
         super("at " + SimTime.text(atNanos) + ", " + what, cause);
     }
 
+    private SimulationException(String message, SimulationException same) {
+        super(message, same.getCause());
+    }
+
+    /** The same failure, for a reader who does not know which run had it. */
+    public SimulationException withSeed(long seed) {
+        return new SimulationException(getMessage() + " (seed " + seed + ")", this);
+    }
+
     /** The reason of a failure. Many exceptions of Java have no message, only a name. */
     static String reason(RuntimeException e) {
         String said = e.getMessage();

@@ -118,8 +118,13 @@ public final class FreshRun implements AutoCloseable {
     }
 
     private static List<String> command(Class<?> main, int number) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        // A user's protocol may read properties. Those below replace these.
+        Stream.of(ProcessHandle.current().info().arguments().orElse(new String[0]))
+                .filter(word -> word.startsWith("-D") && !OwnProtocols.inUse().isEmpty())
+                .forEach(command::add);
+        command.addAll(List.of(
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 OwnProtocols.hostLibrary() ? "-XX:TieredStopAtLevel=1" : "-XX:+TieredCompilation",
                 "-Duser.language=tr",
