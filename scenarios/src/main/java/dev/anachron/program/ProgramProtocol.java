@@ -10,7 +10,7 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import java.time.Duration;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ public final class ProgramProtocol implements Protocol {
     private final Program program;
     private final Sandbox.@Nullable Opened sandboxed;
     private final Duration patience;
-    private final SortedSet<String> remarks = new ConcurrentSkipListSet<>();
+    private final NavigableSet<String> remarks = new ConcurrentSkipListSet<>();
 
     public ProgramProtocol(Program program) {
         this(program, PATIENCE);
