@@ -14,6 +14,11 @@
   <name>Anachron: tests of the adapters</name>
   <description>Runs the rows of each adapter's findings.csv through the command line.</description>
 
+  <properties>
+    <!-- It has only tests, so its own folder of classes is missing. -->
+    <javac.lint>all,-processing,-serial,-classfile,-path</javac.lint>
+  </properties>
+
   <build>
     <plugins>
       <plugin>

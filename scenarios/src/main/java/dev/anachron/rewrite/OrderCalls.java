@@ -13,10 +13,31 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Sets and maps in the order of insertion. Java's own order changes with each process, or with identity hash codes. */
 public final class OrderCalls {
+    private static final ClassValue<Boolean> HAS_IDENTITY = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            try {
+                return type.getMethod("hashCode").isSynthetic();
+            } catch (NoSuchMethodException
+                    | LinkageError e) { // other methods name classes of a missing jar
+                return false;
+            }
+        }
+    };
+
     private OrderCalls() {}
+
+    /** The code that {@link ClassRewriter} gave the object, if its class has none of its own. */
+    @InsteadOf(System.class)
+    public static int identityHashCode(@Nullable Object object) {
+        return object != null && HAS_IDENTITY.get(object.getClass())
+                ? object.hashCode()
+                : System.identityHashCode(object);
+    }
 
     @InsteadOf(value = Set.class, method = "of")
     public static Set<Object> setOf(Object[] items) {

@@ -160,6 +160,7 @@ class RewritingTest {
                 new HashMap<Integer, Integer>() {{ put(5, 0); put(1, 0); }}            => {5=0, 1=0}
                 try { return Set.of(1, 1); } catch (IllegalArgumentException e) { }  return "refused"; => refused
                 new Peer().hashCode() == new Peer().hashCode()                         => false
+                Peer peer = new Peer(); return System.identityHashCode(peer) == peer.hashCode(); => true
                 Executors.newSingleThreadExecutor().isShutdown()                       => false
                 ((Supplier<String>) CompletableFuture.completedFuture("done")::join).get() => done
                 Callable<String> get = CompletableFuture.completedFuture("done")::get; return get.call(); => done
