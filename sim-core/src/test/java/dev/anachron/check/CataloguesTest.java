@@ -3,6 +3,7 @@ package dev.anachron.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.lost.NothingLost;
+import dev.anachron.check.measure.BehindFor;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.net.URISyntaxException;
@@ -27,7 +28,9 @@ class CataloguesTest {
 
     @Test
     void everyMeasureIsInTheCatalogue() throws Exception {
-        assertThat(Measures.ALL.stream().map(Object::getClass).distinct())
+        assertThat(Measures.with(Measures.ALL, Stream.of(BehindFor.NAME)).stream()
+                        .map(Object::getClass)
+                        .distinct())
                 .hasSameElementsAs(implementationsOf(Measure.class))
                 .hasSizeGreaterThan(8);
     }
