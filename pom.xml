@@ -50,7 +50,8 @@
     <jte-plugin.version>3.2.3</jte-plugin.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <endive.version>1.2.0</endive.version>
-    <asm.version>9.11.1</asm.version>
+    <!-- The release that TeaVM uses. -->
+    <asm.version>9.10.1</asm.version>
 
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
