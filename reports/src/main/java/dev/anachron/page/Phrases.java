@@ -44,6 +44,11 @@ final class Phrases {
             Map.entry("wake-ups", "wake-ups"),
             Map.entry("woken-at-once", "clients woken at once"),
             Map.entry("messages-per-operation", "messages per operation"),
+            Map.entry("server-messages-per-operation", "messages between servers per operation"),
+            Map.entry("ok-fraction", "of the operations succeeded"),
+            Map.entry("ok-fraction.min", "of the least successful kind of operation succeeded"),
+            Map.entry("stable-latency.p50", "until all reads show an item, in the median"),
+            Map.entry("stable-latency.max", "until all reads show an item, at most"),
             Map.entry("siblings.max", "values in one answer"),
             Map.entry("staleness.max", "out of date at most"),
             Map.entry("staleness.versions.max", "versions behind at most"),
@@ -55,6 +60,9 @@ final class Phrases {
 
     private static final Map<String, Outcome> PROMISES = Map.ofEntries(
             promise("linearizable", "linearizable", "not linearizable"),
+            promise("nothing-lost", "nothing lost", "an acknowledged change lost"),
+            promise("unique-ids", "all ids differ", "an id given twice"),
+            promise("ordered-logs", "logs in order and whole", "a log out of order, or not whole"),
             promise("sequential", "one order for all", "no order fits all"),
             promise("causal", "causes seen first", "an effect seen without its cause"),
             promise("pram", "each client's writes in order", "a client's writes out of order"),

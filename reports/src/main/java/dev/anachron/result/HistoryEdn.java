@@ -1,6 +1,7 @@
 package dev.anachron.result;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -148,12 +149,15 @@ public final class HistoryEdn {
         boolean ok = operation.ok();
         boolean returns = command.readsOnly()
                 || command instanceof Command.Acquire
+                || command instanceof Command.Generate
                 || command instanceof Command.Dequeue;
         String result = ok && returns ? answer(operation) : argument(command);
         boolean unmatched = ok && operation.value() instanceof Value.Flag flag && !flag.truth();
         boolean empty =
                 ok && command instanceof Command.Dequeue && operation.value().equals(Value.NIL);
-        String returned = unmatched || (ok && command instanceof Command.Add add && add.answers())
+        String returned = unmatched
+                        || (ok && command instanceof Command.Add add && add.answers())
+                        || (ok && command instanceof LogRequest.Send)
                 ? ", :returned " + scalar(operation.value())
                 : empty ? ", :error :empty" : "";
         line(
@@ -198,6 +202,11 @@ public final class HistoryEdn {
     private static String argument(Command command) {
         if (command instanceof Command.PutIfAbsent put) {
             return "[nil " + put.argument() + "]";
+        }
+        if (command instanceof LogRequest.AtOffsets at) {
+            return at.offsets().entrySet().stream()
+                    .map(one -> Value.Text.quoted(one.getKey()) + " " + one.getValue())
+                    .collect(Collectors.joining(", ", "{", "}"));
         }
         return command.argument().isEmpty() ? "nil" : command.argument();
     }

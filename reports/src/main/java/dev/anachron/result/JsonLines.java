@@ -81,6 +81,9 @@ public final class JsonLines {
         if (known.leaderless()) {
             json.name("leaderless").value(true);
         }
+        if (known.finalReadsNanos() != SimTime.NEVER) {
+            json.name("finalReadsNanos").value(known.finalReadsNanos());
+        }
         if (known.lastFaultNanos() != Long.MIN_VALUE) {
             json.name("lastFaultNanos").value(known.lastFaultNanos());
         }

@@ -1,11 +1,17 @@
 package dev.anachron.store;
 
 import static dev.anachron.store.Layout.*;
+import static dev.anachron.store.Layout.COMMIT_OFFSETS;
+import static dev.anachron.store.Layout.GENERATE;
+import static dev.anachron.store.Layout.LIST_OFFSETS;
+import static dev.anachron.store.Layout.POLL;
+import static dev.anachron.store.Layout.SEND;
 
 import dev.anachron.base.Action;
 import dev.anachron.base.ClockLine;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
+import dev.anachron.base.LogRequest;
 import dev.anachron.base.LogicalTime;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Statement;
@@ -27,6 +33,8 @@ import dev.anachron.trace.TraceEvent.Sent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -252,6 +260,11 @@ final class Decoder {
             case APPEND_ITEM -> new Command.Append(key, value());
             case ENQUEUE -> new Command.Enqueue(key, value());
             case DEQUEUE -> new Command.Dequeue(key);
+            case GENERATE -> new Command.Generate(key);
+            case SEND -> new LogRequest.Send(key, value());
+            case POLL -> new LogRequest.Poll(offsets());
+            case COMMIT_OFFSETS -> new LogRequest.CommitOffsets(offsets());
+            case LIST_OFFSETS -> new LogRequest.ListOffsets(many(in::text));
             case TRANSACTION -> new Command.Transaction(many(this::statement));
             case ZNODE ->
                 new ZnodeRequest(
@@ -260,6 +273,14 @@ final class Decoder {
             case FENCED_WRITE_VALUE -> new Command.Write(key, value(), in.signed());
             default -> new Command.CompareAndSet(key, value(), value());
         };
+    }
+
+    private SortedMap<String, Long> offsets() {
+        SortedMap<String, Long> offsets = new TreeMap<>();
+        for (long left = in.signed(); left > 0; left--) {
+            offsets.put(in.text(), in.signed());
+        }
+        return offsets;
     }
 
     private Statement statement() {

@@ -1,10 +1,16 @@
 package dev.anachron.store;
 
 import static dev.anachron.store.Layout.*;
+import static dev.anachron.store.Layout.COMMIT_OFFSETS;
+import static dev.anachron.store.Layout.GENERATE;
+import static dev.anachron.store.Layout.LIST_OFFSETS;
+import static dev.anachron.store.Layout.POLL;
+import static dev.anachron.store.Layout.SEND;
 
 import dev.anachron.base.Action;
 import dev.anachron.base.ClockLine;
 import dev.anachron.base.Command;
+import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
@@ -325,6 +331,11 @@ final class Encoder implements TraceSink {
             out.text("");
             out.signed(transaction.statements().size());
             transaction.statements().forEach(this::statement);
+        } else if (command instanceof Command.Generate) {
+            out.one(GENERATE);
+            out.text(command.key());
+        } else if (command instanceof LogRequest request) {
+            logRequest(request);
         } else if (command instanceof ZnodeRequest znode) {
             out.one(ZNODE);
             out.text(command.key());
@@ -337,6 +348,25 @@ final class Encoder implements TraceSink {
     }
 
     /** Writes a command that puts a value or an item into its object, or takes one out. */
+    private void logRequest(LogRequest request) {
+        if (request instanceof LogRequest.Send send) {
+            put(SEND, send, send.message());
+        } else if (request instanceof LogRequest.AtOffsets at) {
+            out.one(at instanceof LogRequest.Poll ? POLL : COMMIT_OFFSETS);
+            out.text("");
+            out.signed(at.offsets().size());
+            at.offsets().forEach((key, offset) -> {
+                out.text(key);
+                out.signed(offset);
+            });
+        } else if (request instanceof LogRequest.ListOffsets list) {
+            out.one(LIST_OFFSETS);
+            out.text("");
+            out.signed(list.keys().size());
+            list.keys().forEach(out::text);
+        }
+    }
+
     private void put(Command command) {
         if (command instanceof Command.PutIfAbsent put) {
             put(PUT_IF_ABSENT, command, put.value());

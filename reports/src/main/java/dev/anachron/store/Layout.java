@@ -105,6 +105,11 @@ final class Layout {
     static final int SILENT_ADD = 18;
     static final int TRANSACTION = 19;
     static final int ZNODE = 20;
+    static final int GENERATE = 21;
+    static final int SEND = 22;
+    static final int POLL = 23;
+    static final int COMMIT_OFFSETS = 24;
+    static final int LIST_OFFSETS = 25;
 
     // Statements of a transaction, each followed by a text and a number
     static final int READ_LINE = 0;

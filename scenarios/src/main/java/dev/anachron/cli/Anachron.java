@@ -74,7 +74,11 @@ final class Anachron {
                     VerifyCommand.class,
                     ExportTestCommand.class,
                     TestCommand.class),
-            new Group("Work with other tools", CheckCommand.class, ExportCommand.class),
+            new Group(
+                    "Work with other tools",
+                    CheckCommand.class,
+                    ExportCommand.class,
+                    MaelstromCommand.class),
             new Group("Teach a course", SiteCommand.class, GradeCommand.class),
             new Group("Learn about Anachron", HelpCommand.class, BenchCommand.class));
 
@@ -122,7 +126,7 @@ final class Anachron {
     }
 
     private static String commandsByTask(Help help) {
-        if (help.subcommands().isEmpty()) {
+        if (help.commandSpec().parent() != null) {
             return ""; // the commands inherit this section
         }
         StringWriter text = new StringWriter();
@@ -156,11 +160,19 @@ final class Anachron {
                             + " file, too; give them this library, a jar or a folder of jars; or run this program as nodes. May be given more than once.")
     List<Path> own = new ArrayList<>();
 
+    @Option(
+            names = "--with-argument",
+            paramLabel = "WORD",
+            scope = ScopeType.INHERIT,
+            hidden = true,
+            description = "An argument for the program that --with names.")
+    List<String> ownArguments = new ArrayList<>();
+
     /** Runs the selected command with the user's protocols. */
     private int execute(ParseResult parsed) {
         OwnProtocols known;
         try {
-            known = OwnProtocols.from(own);
+            known = OwnProtocols.from(own, ownArguments);
         } catch (UnusableProtocolException e) {
             List<CommandLine> asked = parsed.asCommandLineList();
             throw new ParameterException(asked.get(asked.size() - 1), e.getMessage());

@@ -25,6 +25,8 @@ public final class Shell {
         sets.forEach(set -> text.append(" --set ").append(quoted(set)));
         OwnProtocols.inUse()
                 .forEach(place -> text.append(" --with ").append(quoted(place.toString())));
+        OwnProtocols.argumentsInUse()
+                .forEach(word -> text.append(" --with-argument=").append(quoted(word)));
         return text.toString();
     }
 

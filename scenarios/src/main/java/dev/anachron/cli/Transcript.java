@@ -288,7 +288,7 @@ final class Transcript {
     }
 
     /** Prints how the finding came about. The first story of a run has the author's notes between its sentences. */
-    private void story(Judged judged, Finding finding, boolean captions) {
+    void story(Judged judged, Finding finding, boolean captions) {
         List<Told> story = story(judged, finding);
         steps(captions ? Steps.among(story, judged) : story);
     }

@@ -178,7 +178,10 @@ final class JsonHistory {
                 line.node().path("leaderless").asBoolean(false),
                 line.node().has("lastFaultNanos")
                         ? line.number("lastFaultNanos")
-                        : Circumstances.UNKNOWN.lastFaultNanos());
+                        : Circumstances.UNKNOWN.lastFaultNanos(),
+                line.node().has("finalReadsNanos")
+                        ? line.number("finalReadsNanos")
+                        : SimTime.NEVER);
     }
 
     /** The properties of the whole run, from the first line. */

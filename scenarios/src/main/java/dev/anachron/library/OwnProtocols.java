@@ -47,7 +47,11 @@ public final class OwnProtocols implements AutoCloseable {
 
     private final JavaProtocols classes = new JavaProtocols();
 
-    private OwnProtocols() {}
+    private final List<String> arguments;
+
+    private OwnProtocols(List<String> arguments) {
+        this.arguments = List.copyOf(arguments);
+    }
 
     /** The jars and folders whose protocols scenarios can name now. */
     public static List<Path> inUse() {
@@ -83,7 +87,19 @@ public final class OwnProtocols implements AutoCloseable {
 
     /** Loads the protocols from all these jars, folders and source files. */
     public static OwnProtocols from(List<Path> places) throws UnusableProtocolException {
-        OwnProtocols own = new OwnProtocols();
+        return from(places, List.of());
+    }
+
+    /** The arguments of the program in use. */
+    public static List<String> argumentsInUse() {
+        OwnProtocols own = open;
+        return own == null ? List.of() : own.arguments;
+    }
+
+    /** As {@link #from(List)}, with arguments for the program among them. */
+    public static OwnProtocols from(List<Path> places, List<String> arguments)
+            throws UnusableProtocolException {
+        OwnProtocols own = new OwnProtocols(arguments);
         if (places.isEmpty()) {
             return own;
         }
@@ -129,7 +145,7 @@ public final class OwnProtocols implements AutoCloseable {
         for (Path place : places) {
             Program program = Program.in(place);
             if (program != null) {
-                add(place, protocolOf(place, program));
+                add(place, protocolOf(place, program.with(arguments)));
             } else if (found.stream().anyMatch(other -> other.given().equals(place))) {
                 throw new UnusableProtocolException(place, "it is given twice");
             } else {

@@ -1,5 +1,6 @@
 package dev.anachron.library;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.Shards;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
@@ -121,6 +122,26 @@ final class Releases implements Protocol {
     @Override
     public boolean transactions() {
         return first.transactions();
+    }
+
+    @Override
+    public boolean transactions(Settings settings) {
+        return first.transactions(settings);
+    }
+
+    @Override
+    public boolean serves(Class<? extends Command> kind) {
+        return first.serves(kind);
+    }
+
+    @Override
+    public Repeatability repeatability() {
+        return first.repeatability();
+    }
+
+    @Override
+    public long localMessages() {
+        return first.localMessages();
     }
 
     @Override

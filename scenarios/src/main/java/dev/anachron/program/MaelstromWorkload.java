@@ -1,6 +1,9 @@
 package dev.anachron.program;
 
+import static dev.anachron.program.WireValues.json;
+
 import dev.anachron.base.Command;
+import dev.anachron.base.LogRequest;
 import dev.anachron.base.Value;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
@@ -14,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A workload of Maelstrom (its workloads.md): its requests, and the commands to which they
  * correspond.
  */
-enum MaelstromWorkload {
+public enum MaelstromWorkload {
     /** Registers. */
     LIN_KV("lin-kv", "register", "") {
         @Override
@@ -53,7 +56,7 @@ enum MaelstromWorkload {
 
         @Override
         Value read(RawObject answer) {
-            return set(answer.raw(field()));
+            return set(answer, field());
         }
     },
     /** A set that only grows. */
@@ -68,24 +71,94 @@ enum MaelstromWorkload {
 
         @Override
         Value read(RawObject answer) {
-            return set(answer.raw("value"));
+            return set(answer, field());
         }
     },
-    /** A counter that only grows; the requests of pn-counter are the same. */
+    /** A counter that only grows. */
     G_COUNTER("g-counter", "counter", "sums: false") {
         @Override
         @Nullable
         JsonObject ask(Command command, WireNames names) {
-            return command instanceof Command.Add add && !add.answers() && add.delta() > 0
+            return command instanceof Command.Add add && add.delta() < 0
+                    ? null
+                    : PN_COUNTER.ask(command, names);
+        }
+
+        @Override
+        Value read(RawObject answer) {
+            return PN_COUNTER.read(answer);
+        }
+    },
+    /** A counter that also shrinks. */
+    PN_COUNTER("pn-counter", "counter", "sums: false") {
+        @Override
+        @Nullable
+        JsonObject ask(Command command, WireNames names) {
+            return command instanceof Command.Add add && !add.answers()
                     ? body("add").put("delta", add.delta())
                     : readAll(command);
         }
 
-        /** Zero, which the counter only has before any addition. */
+        /** Zero is also the value before any addition. */
         @Override
         Value read(RawObject answer) {
             Value sum = super.read(answer);
+            if (!(sum instanceof Value.Int || sum.equals(Value.NIL))) {
+                throw WireValues.malformed(answer, field(), "a whole number");
+            }
             return sum.equals(Value.of(0)) ? Value.nothing("0") : sum;
+        }
+    },
+    /** Ids of any type. */
+    UNIQUE_IDS("unique-ids", "unique-ids", "") {
+        @Override
+        @Nullable
+        JsonObject ask(Command command, WireNames names) {
+            return command instanceof Command.Generate ? body("generate") : null;
+        }
+
+        @Override
+        Value result(Command command, RawObject answer, WireNames names) {
+            return WireValues.value(WireValues.required(answer, "id"));
+        }
+    },
+    /** Append-only logs. */
+    KAFKA("kafka", "kafka", "") {
+        @Override
+        @Nullable
+        JsonObject ask(Command command, WireNames names) {
+            return command instanceof LogRequest request ? WireLogs.ask(request, names) : null;
+        }
+
+        @Override
+        Value result(Command command, RawObject answer, WireNames names) {
+            return WireLogs.result((LogRequest) command, answer, names);
+        }
+    },
+    /** Transactions on registers. */
+    TXN_RW_REGISTER("txn-rw-register", "rw-register", "") {
+        @Override
+        @Nullable
+        JsonObject ask(Command command, WireNames names) {
+            return WireTransactions.REGISTERS.ask(command, names);
+        }
+
+        @Override
+        Value result(Command command, RawObject answer, WireNames names) {
+            return WireTransactions.REGISTERS.result((Command.Transaction) command, answer, names);
+        }
+    },
+    /** Transactions on lists. */
+    TXN_LIST_APPEND("txn-list-append", "list-append", "") {
+        @Override
+        @Nullable
+        JsonObject ask(Command command, WireNames names) {
+            return WireTransactions.LISTS.ask(command, names);
+        }
+
+        @Override
+        Value result(Command command, RawObject answer, WireNames names) {
+            return WireTransactions.LISTS.result((Command.Transaction) command, answer, names);
         }
     },
     /** Every answer repeats the request. */
@@ -99,13 +172,13 @@ enum MaelstromWorkload {
         }
 
         @Override
-        End end(Command command, RawObject answer) {
+        Value result(Command command, RawObject answer, WireNames names) {
             String said = command instanceof Command.Write write ? said(write).line() : "";
-            if ("echo_ok".equals(answer.text("type")) && !said.equals(answer.raw("echo"))) {
+            if (!said.equals(RawObject.canonical(String.valueOf(answer.raw("echo"))))) {
                 throw new MisbehavedProgramException(
                         "the program answered " + answer.raw("echo") + " to the echo " + said);
             }
-            return super.end(command, answer);
+            return Value.NIL;
         }
 
         /** The text for a number, since Maelstrom sends texts. */
@@ -121,7 +194,7 @@ enum MaelstromWorkload {
     private static final long NOT_EXPECTED = 22;
 
     /** Its name in scenarios. */
-    final String text;
+    public final String text;
     /** The workload of Anachron with these commands, and the settings that it needs. */
     final String workload;
 
@@ -133,14 +206,21 @@ enum MaelstromWorkload {
         this.settings = settings;
     }
 
-    static MaelstromWorkload of(String text) {
+    /** The workload with one of the names of {@link #all}. */
+    public static MaelstromWorkload of(String text) {
         return Arrays.stream(values())
                 .filter(speech -> speech.text.equals(text))
                 .findFirst()
                 .orElseThrow();
     }
 
-    static List<String> all() {
+    /** Whether its requests are transactions. */
+    public boolean transactions() {
+        return this == TXN_LIST_APPEND || this == TXN_RW_REGISTER;
+    }
+
+    /** The names of all. */
+    public static List<String> all() {
         return Arrays.stream(values()).map(speech -> speech.text).toList();
     }
 
@@ -154,7 +234,16 @@ enum MaelstromWorkload {
 
     /** The value that a read returned. */
     Value read(RawObject answer) {
-        return value(answer.raw("value"));
+        return WireValues.value(answer.raw(field()));
+    }
+
+    /** The result of a command that was executed. */
+    Value result(Command command, RawObject answer, WireNames names) {
+        if (command.readsOnly()) {
+            WireValues.required(answer, field());
+            return read(answer);
+        }
+        return command.conditional() ? Value.of(true) : Value.NIL;
     }
 
     /** The result of a request. */
@@ -174,33 +263,22 @@ enum MaelstromWorkload {
         return "value";
     }
 
-    /** Refuses an answer of another kind, as Maelstrom does. */
-    void check(Command command, String type, RawObject answer) {
-        String asked = RawObject.of(Objects.requireNonNull(ask(command, new WireNames())))
-                .text("type");
-        if (type.equals("error")) {
-            return;
-        }
-        if (!type.equals(asked + "_ok")) {
+    /**
+     * The result of a command, from the answer to its request.
+     *
+     * @throws MisbehavedProgramException for an answer of another kind, which Maelstrom refuses, too
+     */
+    End end(Command command, RawObject answer, WireNames names) {
+        String asked = RawObject.of(Objects.requireNonNull(ask(command, names))).text("type");
+        String type = answer.text("type");
+        if ((asked + "_ok").equals(type)) {
+            return new End.Done(result(command, answer, names));
+        } else if (!"error".equals(type)) {
             throw new MisbehavedProgramException("the program answered '" + type + "' to '" + asked
                     + "'; expected '" + asked + "_ok' or 'error'");
         }
-        if (command.readsOnly() && answer.raw(field()) == null) {
-            throw new MisbehavedProgramException("the program's '" + type + "' has no '" + field()
-                    + "'; expected one, which may be null");
-        }
-    }
-
-    /** The result of a command, from the answer to its request. */
-    End end(Command command, RawObject answer) {
-        if (!"error".equals(answer.text("type"))) {
-            return new End.Done(
-                    command.readsOnly()
-                            ? read(answer)
-                            : command.conditional() ? Value.of(true) : Value.NIL);
-        }
         long code = Objects.requireNonNullElse(answer.number("code"), 0L);
-        if (code == NO_KEY && command.readsOnly()) {
+        if (code == NO_KEY && command instanceof Command.Read) {
             return new End.Done(Value.NIL);
         }
         if (command.conditional() && (code == NO_KEY || code == NOT_EXPECTED)) {
@@ -221,31 +299,10 @@ enum MaelstromWorkload {
         return command instanceof Command.Read ? body("read") : null;
     }
 
-    private static JsonValue json(Value value) {
-        return value instanceof Value.Int number
-                ? JsonValue.of(number.number())
-                : JsonValue.of(value instanceof Value.Text text ? text.content() : value.text());
-    }
-
-    private static Value value(@Nullable String raw) {
-        if (raw == null || raw.equals("null")) {
-            return Value.NIL;
-        }
-        String text = RawObject.string(raw);
-        if (text != null) {
-            return new Value.Text(text);
-        }
-        try {
-            return Value.of(Long.parseLong(raw));
-        } catch (NumberFormatException e) {
-            return new Value.Word(raw);
-        }
-    }
-
-    private static Value set(@Nullable String raw) {
-        List<String> items = raw == null ? null : RawObject.items(raw);
-        return items == null || items.isEmpty()
+    private static Value set(RawObject answer, String field) {
+        List<String> items = WireValues.items(answer, field, answer.raw(field));
+        return items.isEmpty()
                 ? Value.NIL
-                : Value.Items.of(items.stream().map(MaelstromWorkload::value).toList());
+                : Value.Items.of(items.stream().map(WireValues::value).toList());
     }
 }

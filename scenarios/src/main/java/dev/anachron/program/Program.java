@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,14 +20,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file its file
  * @param command the command that starts it; empty for WebAssembly, which runs in a sandbox, and for sources in Go
+ * @param arguments the user's further words for that command
  */
-public record Program(Path file, List<String> command) {
+public record Program(Path file, List<String> command, List<String> arguments) {
     private static final String WEB_ASSEMBLY = "\0asm";
     private static final String ENV = "#!/usr/bin/env ";
     private static final int SHOWN = 80;
 
     private static final Map<String, String> INTERPRETERS = Map.of(
             "py", "python3", "js", "node", "mjs", "node", "rb", "ruby", "pl", "perl", "sh", "sh");
+
+    /** A program without arguments. */
+    public Program(Path file, List<String> command) {
+        this(file, command, List.of());
+    }
+
+    /** This program with these arguments. */
+    public Program with(List<String> words) {
+        return new Program(file, command, List.copyOf(words));
+    }
 
     /** The program in a file; null if the file cannot be started. */
     public static @Nullable Program in(Path file) {
@@ -60,15 +72,17 @@ public record Program(Path file, List<String> command) {
      * @throws MisbehavedProgramException if it has to be built, and that fails
      */
     Program built(Consumer<String> remarks) {
-        if (!isGo()) {
-            return this;
-        }
         try {
-            return new Program(
-                    file,
-                    List.of(new GoPackage(file)
-                            .build(TemporaryFolders.untilExit("anachron-go"), remarks)
-                            .toString()));
+            List<String> words = new ArrayList<>(command);
+            if (isGo()) {
+                words.add(new GoPackage(file)
+                        .build(TemporaryFolders.untilExit("anachron-go"), remarks)
+                        .toString());
+            } else if (command.isEmpty() && !arguments.isEmpty()) {
+                throw new MisbehavedProgramException("a program in WebAssembly takes no arguments");
+            }
+            words.addAll(arguments);
+            return new Program(file, List.copyOf(words));
         } catch (IOException e) {
             throw new MisbehavedProgramException("it cannot be built: " + e.getMessage());
         }
@@ -77,6 +91,20 @@ public record Program(Path file, List<String> command) {
     /** Such a program is built to read the virtual clock by itself. */
     boolean isGo() {
         return GoPackage.isAt(file);
+    }
+
+    /** Whether it is a finished binary that asks the system itself for the time: a static one, or one of Go. */
+    public boolean isStatic() {
+        if (!begin(file).equals("\u007fELF")) {
+            return false;
+        }
+        try (var in = Files.newInputStream(file)) {
+            // Both the name of the dynamic loader and Go's note are near the beginning.
+            String head = new String(in.readNBytes(1 << 16), StandardCharsets.ISO_8859_1);
+            return !head.contains("/ld-") || head.contains("\4\0\0\0Go\0\0");
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** The first four bytes; empty if there are none. */

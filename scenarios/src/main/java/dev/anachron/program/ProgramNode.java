@@ -43,6 +43,7 @@ final class ProgramNode implements Node {
     private final NodeContext context;
     private final ProgramRun run;
     private final MaelstromWorkload speech;
+    private final boolean logsMessages;
     private final Map<String, NodeId> nodes = new HashMap<>();
     /** Messages of the node to itself, which do not use the network. */
     private final Deque<Letter> toSelf = new ArrayDeque<>();
@@ -52,6 +53,7 @@ final class ProgramNode implements Node {
     private long startedNanos;
     private boolean greeted;
     private long handled;
+    private long lookedAt;
     private long written;
     private long served;
 
@@ -89,6 +91,8 @@ final class ProgramNode implements Node {
         this.context = context;
         this.run = run;
         this.speech = MaelstromWorkload.of(context.settings().choice(ProgramProtocol.WORKLOAD));
+        this.logsMessages = context.settings().has(ProgramProtocol.LOG_MESSAGES)
+                && context.settings().flag(ProgramProtocol.LOG_MESSAGES);
         context.nodes().forEach(node -> nodes.put(node.name(), node));
     }
 
@@ -102,11 +106,12 @@ final class ProgramNode implements Node {
                 MaelstromWorkload.body("init")
                         .put("msg_id", 1)
                         .put("node_id", context.self().name())
-                        .set("node_ids", Topology.names(context.nodes())));
+                        .set("node_ids", Topology.names(context.nodes())),
+                out);
         act(program().untilQuiet(), out);
         if (speech == MaelstromWorkload.BROADCAST) {
             String names = context.settings().choice(ProgramProtocol.TOPOLOGY);
-            tell(WireNames.STARTER, Topology.message(names, context.nodes()).put("msg_id", 2));
+            tell(WireNames.STARTER, Topology.message(names, context.nodes()).put("msg_id", 2), out);
         }
         rest(out);
     }
@@ -121,9 +126,10 @@ final class ProgramNode implements Node {
                         + "' has no request for '" + request.command().text()
                         + "'; expected clients with workload: " + speech.example());
             }
-            tell(run.asks(request), body.put("msg_id", request.serial()));
+            run.storm.requested();
+            tell(run.asks(request), body.put("msg_id", request.serial()), out);
         } else if (message instanceof Letter letter) {
-            tell(letter.source() == null ? from.name() : letter.source(), letter.body());
+            tell(letter.source() == null ? from.name() : letter.source(), letter.body(), out);
         } else {
             return; // Maelstrom has no instructions of operators
         }
@@ -134,8 +140,9 @@ final class ProgramNode implements Node {
     public void onTimer(Timer timer, Outbox out) {
         setClocks();
         if (timer instanceof Served answer) {
-            tell(answer.service(), answer.body());
+            tell(answer.service(), answer.body(), out);
         } else {
+            run.storm.woke();
             wakesAtNanos = Long.MAX_VALUE;
             program().wake();
         }
@@ -143,6 +150,10 @@ final class ProgramNode implements Node {
     }
 
     private void setClocks() {
+        RealTime realTime = run.realTime();
+        if (realTime != null) {
+            realTime.await(context.clock().nowNanos());
+        }
         program().setClocks(context.clock().nowNanos(), context.clock().wallNanos());
     }
 
@@ -150,14 +161,17 @@ final class ProgramNode implements Node {
         return Objects.requireNonNull(program);
     }
 
-    private void tell(String from, JsonValue body) {
+    private void tell(String from, JsonValue body, Outbox out) {
         handled++;
-        program()
-                .tell(new JsonObject()
-                        .put("src", from)
-                        .put("dest", context.self().name())
-                        .set("body", body)
-                        .line());
+        String line = new JsonObject()
+                .put("src", from)
+                .put("dest", context.self().name())
+                .set("body", body)
+                .line();
+        if (logsMessages) {
+            out.log(ProgramProtocol.RECEIVE, line);
+        }
+        program().tell(line);
     }
 
     /** Lets the program run until it waits, and sends its messages. */
@@ -168,28 +182,32 @@ final class ProgramNode implements Node {
                 throw new MisbehavedProgramException("the program sends itself messages without"
                         + " end; so far " + told + " at this moment");
             }
-            tell(context.self().name(), toSelf.remove().body());
+            tell(context.self().name(), toSelf.remove().body(), out);
             act(program().untilQuiet(), out);
         }
-        if (Long.bitCount(handled) == 1) { // not every time, since these checks are slow
-            if (program().keepsTime()) {
-                run.keepsTime(context.self());
-            }
-            if (program().isMute()) {
-                throw new MisbehavedProgramException(
-                        "the program has closed its standard output, and can send nothing more");
-            }
-        }
         long now = context.clock().nowNanos();
+        boolean looks = Long.bitCount(handled) == 1 && handled > lookedAt; // these checks are slow
+        lookedAt = handled;
+        if ((looks || run.lacksClock) && run.realTime() == null && program().keepsTime()) {
+            run.keepsTime(now);
+        }
+        if (looks && program().isMute()) {
+            throw new MisbehavedProgramException(
+                    "the program has closed its standard output, and can send nothing more");
+        }
         if (!greeted && now - startedNanos > GREETS_WITHIN_NANOS) {
             throw new MisbehavedProgramException("the program has not answered 'init' for "
                     + GREETS_WITHIN_NANOS / SECOND_NANOS + " s; does it flush its output?");
         }
         long next = program().wakesAtNanos();
         String half = program().unfinished();
-        if (next == Long.MAX_VALUE && !half.isEmpty()) {
-            throw new MisbehavedProgramException("the program waits after half a line: "
-                    + begin(half) + "\n  (expected a line break after each message, and a flush)");
+        if (next == Long.MAX_VALUE && run.realTime() == null && !half.isEmpty()) {
+            throw new MisbehavedProgramException(
+                    "the program waits after half a line: " + WireValues.shown(half)
+                            + "\n  (expected a line break after each message, and a flush)");
+        }
+        if (run.realTime() != null) {
+            next = Math.min(next, (now / RealTime.POLL_NANOS + 1) * RealTime.POLL_NANOS);
         }
         if (next == wakesAtNanos) {
             return;
@@ -204,7 +222,7 @@ final class ProgramNode implements Node {
 
     private void act(List<String> lines, Outbox out) {
         if (out.keepsLog()) {
-            program().errorLines().forEach(line -> out.log("stderr", line));
+            program().errorLines().forEach(line -> out.log(ProgramProtocol.STDERR, line));
         }
         for (String line : lines) {
             if (!line.isBlank()) {
@@ -215,6 +233,9 @@ final class ProgramNode implements Node {
 
     private void act(String line, Outbox out) {
         written++;
+        if (logsMessages) {
+            out.log(ProgramProtocol.SEND, line);
+        }
         String to;
         String source;
         RawObject body;
@@ -238,10 +259,13 @@ final class ProgramNode implements Node {
                 new Letter(type, source == null || source.equals(self) ? null : source, body);
         NodeId node = nodes.get(to);
         if (to.equals(self)) {
+            run.sentLocally(1);
             toSelf.add(letter);
         } else if (node != null) {
+            run.storm.sent(type, context.clock().nowNanos(), nodes.size());
             out.send(node, letter);
         } else if (Services.NAMES.contains(to)) {
+            run.sentLocally(2);
             serve(to, body, out);
         } else if (to.equals(WireNames.STARTER)) {
             greeted = true;
@@ -252,14 +276,8 @@ final class ProgramNode implements Node {
 
     private static MisbehavedProgramException noMessage(String line, String why) {
         return new MisbehavedProgramException(
-                "the program wrote a line that is no message: " + begin(line) + "\n  (" + why
-                        + "; what is not for other nodes belongs on standard error)");
-    }
-
-    /** The first characters. Those that a terminal would obey are replaced. */
-    private static String begin(String line) {
-        String begin = line.length() > 80 ? line.substring(0, 80) + "…" : line;
-        return begin.replaceAll("\\p{Cntrl}", "\ufffd");
+                "the program wrote a line that is no message: " + WireValues.shown(line) + "\n  ("
+                        + why + "; what is not for other nodes belongs on standard error)");
     }
 
     private void serve(String service, RawObject request, Outbox out) {
@@ -291,8 +309,8 @@ final class ProgramNode implements Node {
         if (id != request.serial()) {
             return; // the client has given up this request
         }
-        speech.check(request.command(), letter.type(), letter.body());
-        MaelstromWorkload.End end = speech.end(request.command(), letter.body());
+        run.answered();
+        MaelstromWorkload.End end = speech.end(request.command(), letter.body(), run.names);
         if (end instanceof MaelstromWorkload.End.Done done) {
             out.reply(request, request.done(done.value(), Version.NONE, Version.NONE));
         } else if (end instanceof MaelstromWorkload.End.Refused refused) {

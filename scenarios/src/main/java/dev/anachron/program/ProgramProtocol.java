@@ -1,5 +1,6 @@
 package dev.anachron.program;
 
+import dev.anachron.base.Command;
 import dev.anachron.guest.Sandbox;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Deployment;
@@ -8,6 +9,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Settings;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableSet;
@@ -26,6 +28,13 @@ public final class ProgramProtocol implements Protocol {
     static final String WORKLOAD = "workload";
     static final String TOPOLOGY = "topology";
     static final String SERVICE_LATENCY = "service-latency";
+    static final String LOG_MESSAGES = "log-messages";
+
+    /** The levels of the lines in the log of a node. */
+    public static final String STDERR = "stderr";
+
+    public static final String SEND = "send";
+    public static final String RECEIVE = "recv";
 
     /** A program that runs for this long without waiting hangs, by the real clock. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -34,6 +43,8 @@ public final class ProgramProtocol implements Protocol {
     private final Sandbox.@Nullable Opened sandboxed;
     private final Duration patience;
     private final NavigableSet<String> remarks = new ConcurrentSkipListSet<>();
+
+    private volatile boolean inRealTime;
 
     public ProgramProtocol(Program program) {
         this(program, PATIENCE);
@@ -65,18 +76,43 @@ public final class ProgramProtocol implements Protocol {
                         "The workload of Maelstrom whose requests the program serves."),
                 Setting.choice(
                         TOPOLOGY,
-                        Topology.GRID.text,
+                        Topology.GRID.text(),
                         Topology.all(),
                         "The neighbours that a broadcast program is told to use."),
                 Setting.duration(
                         SERVICE_LATENCY,
                         "1ms",
-                        "How long the services lin-kv, seq-kv, lww-kv and lin-tso take."));
+                        "How long the services lin-kv, seq-kv, lww-kv and lin-tso take."),
+                Setting.flag(
+                        LOG_MESSAGES,
+                        "false",
+                        "Whether the log of each node has the JSON of all that it sent and received."));
     }
 
     @Override
     public Service service(Deployment deployment) {
         return Service.BY_ANY_NODE;
+    }
+
+    @Override
+    public boolean transactions(Settings settings) {
+        return MaelstromWorkload.of(settings.choice(WORKLOAD)).transactions();
+    }
+
+    @Override
+    public boolean serves(Class<? extends Command> kind) {
+        return true;
+    }
+
+    @Override
+    public Repeatability repeatability() {
+        return inRealTime ? Repeatability.NONE : Repeatability.LIKELY;
+    }
+
+    /** A node has waited by the machine's clock. */
+    void followsRealTime(String remark) {
+        inRealTime = true;
+        remark(remark);
     }
 
     @Override

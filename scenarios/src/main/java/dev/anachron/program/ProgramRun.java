@@ -40,6 +40,14 @@ final class ProgramRun implements Protocol {
 
     final Services services = new Services();
     final WireNames names = new WireNames();
+    final MessageStorm storm = new MessageStorm();
+
+    /** Whether the program is known to get no virtual time. */
+    final boolean lacksClock;
+
+    private @Nullable RealTime realTime;
+    private long localMessages;
+    private long localUntilAnswer;
 
     /** The library that gives programs virtual time. It is compiled once. */
     private static final class Compiled {
@@ -58,6 +66,9 @@ final class ProgramRun implements Protocol {
         this.protocol = protocol;
         this.ofGo = protocol.program().isGo();
         this.library = ofGo ? null : Compiled.LIBRARY;
+        this.lacksClock = protocol.sandboxed() == null
+                && !ofGo
+                && (library == null || protocol.program().isStatic());
         try {
             this.folder = Files.createTempDirectory("anachron-programs");
         } catch (IOException e) {
@@ -135,12 +146,34 @@ final class ProgramRun implements Protocol {
         return asked.get(client);
     }
 
-    void keepsTime(NodeId node) {
-        protocol.remark("the program waits by the machine's clock (" + node
-                + " did), so runs with the same seed can differ"
-                + (library == null
-                        ? "; with a C compiler (cc) on Linux it gets virtual time"
-                        : "; for a program in Go, give --with its sources"));
+    /** From now on the run is no faster than the machine's clock, by which a program waits. */
+    void keepsTime(long nowNanos) {
+        realTime = new RealTime(nowNanos);
+        protocol.followsRealTime(
+                "the program waits by the machine's clock, so it ran in real time, and runs with the same seed can differ"
+                        + (library == null
+                                ? "; with a C compiler (cc) on Linux it gets virtual time"
+                                : "; a program in Go gets virtual time if you name the folder of its sources"));
+    }
+
+    /** Null while no program has waited by the machine's clock. */
+    @Nullable
+    RealTime realTime() {
+        return realTime;
+    }
+
+    /** Counts messages between a node and itself or a service. */
+    void sentLocally(int count) {
+        localMessages += count;
+    }
+
+    void answered() {
+        localUntilAnswer = localMessages;
+    }
+
+    @Override
+    public long localMessages() {
+        return localUntilAnswer;
     }
 
     @Override

@@ -4,59 +4,65 @@ import dev.anachron.base.NodeId;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
 
-/** The neighbours for Maelstrom's broadcast workload. */
-enum Topology {
+/** The neighbours for Maelstrom's broadcast workload (its workload/broadcast.clj). */
+public enum Topology {
     /** Rows of equal length. The neighbours are those beside, above and below. */
-    GRID("grid") {
-        @Override
-        boolean near(int one, int other, int count) {
-            int width = (int) Math.ceil(Math.sqrt(count));
-            int apart = Math.abs(one - other);
-            return apart == width || (apart == 1 && one / width == other / width);
-        }
-    },
+    GRID,
     /** The neighbours are the node before and the node after. */
-    LINE("line") {
-        @Override
-        boolean near(int one, int other, int count) {
-            return Math.abs(one - other) == 1;
-        }
-    },
+    LINE,
     /** All other nodes are neighbours. */
-    TOTAL("total") {
-        @Override
-        boolean near(int one, int other, int count) {
-            return one != other;
-        }
-    };
+    TOTAL,
+    /** The same as {@link #TREE2}. */
+    TREE,
+    /** The first node is the root, and each node has two children. */
+    TREE2,
+    TREE3,
+    TREE4;
 
-    final String text;
-
-    Topology(String text) {
-        this.text = text;
+    String text() {
+        return name().toLowerCase(Locale.ROOT);
     }
 
-    abstract boolean near(int one, int other, int count);
+    /** The names of all. */
+    public static List<String> all() {
+        return Arrays.stream(values()).map(Topology::text).toList();
+    }
 
-    static List<String> all() {
-        return List.of(GRID.text, LINE.text, TOTAL.text);
+    private boolean near(int one, int other, int count) {
+        int apart = Math.abs(one - other);
+        int width = (int) Math.ceil(Math.sqrt(count));
+        return apart > 0
+                && switch (this) {
+                    case GRID -> apart == width || (apart == 1 && one / width == other / width);
+                    case LINE -> apart == 1;
+                    case TOTAL -> true;
+                    case TREE, TREE2 -> isParentOrChild(one, other, 2);
+                    case TREE3 -> isParentOrChild(one, other, 3);
+                    case TREE4 -> isParentOrChild(one, other, 4);
+                };
+    }
+
+    private static boolean isParentOrChild(int one, int other, int children) {
+        return (Math.max(one, other) - 1) / children == Math.min(one, other);
     }
 
     /** The body of the message that tells a node its neighbours. */
     static JsonObject message(String name, List<NodeId> nodes) {
-        Topology topology = LINE.text.equals(name) ? LINE : TOTAL.text.equals(name) ? TOTAL : GRID;
+        Topology topology = valueOf(name.toUpperCase(Locale.ROOT));
         JsonObject neighbours = new JsonObject();
         for (int i = 0; i < nodes.size(); i++) {
-            List<NodeId> near = new ArrayList<>();
-            for (int j = 0; j < nodes.size(); j++) {
-                if (topology.near(i, j, nodes.size())) {
-                    near.add(nodes.get(j));
-                }
-            }
-            neighbours.set(nodes.get(i).name(), names(near));
+            int node = i;
+            neighbours.set(
+                    nodes.get(i).name(),
+                    names(IntStream.range(0, nodes.size())
+                            .filter(other -> topology.near(node, other, nodes.size()))
+                            .mapToObj(nodes::get)
+                            .toList()));
         }
         return MaelstromWorkload.body("topology").set("topology", neighbours);
     }

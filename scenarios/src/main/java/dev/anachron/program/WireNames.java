@@ -1,11 +1,11 @@
 package dev.anachron.program;
 
 import dev.anachron.codec.json.JsonValue;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What the programs of one run call the scenario's objects and clients. No two get the same name. */
 final class WireNames {
@@ -17,6 +17,7 @@ final class WireNames {
 
     private final Map<String, Long> keys = new HashMap<>();
     private final Set<Long> numbers = new HashSet<>();
+    private final Map<String, String> logs = new HashMap<>();
     private final Map<String, String> clients = new HashMap<>();
     private final Set<String> parties = new HashSet<>(Services.NAMES);
 
@@ -35,6 +36,22 @@ final class WireNames {
                     : Long.parseLong(name.substring(1)) - 1;
             return numbers.add(usual) ? usual : SPARE_NUMBERS + usual;
         }));
+    }
+
+    /** The key of a log is a text, such as "3". */
+    String log(String name) {
+        String line = key(name).line();
+        String wire = line.startsWith("\"") ? name : line;
+        while (!logs.computeIfAbsent(wire, unused -> name).equals(name)) {
+            wire += "_";
+        }
+        return wire;
+    }
+
+    /** The scenario's name of a log; null if no client has named it. */
+    @Nullable
+    String ofLog(String wire) {
+        return logs.get(wire);
     }
 
     /** Its own name, unless that is taken. */

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -129,18 +130,23 @@ public final class Judgement {
 
     private static List<Checker> ofOperations(Simulated simulated) {
         Cluster cluster = simulated.variant().setup().cluster();
-        if (!cluster.protocol().transactions()) {
-            return cluster.protocol().keepsSessions(cluster.settings())
-                    ? WITH_SESSIONS
-                    : Checkers.ALL;
-        }
         List<String> asked = simulated.variant().expectations().stream()
                 .map(Expectation::subject)
                 .toList();
-        return Stream.concat(Checkers.TRANSACTIONS.stream(), Stream.of(Checkers.DURABILITY))
-                .filter(checker -> checker.concerns(simulated.run().history())
-                        || asked.contains(checker.name()))
-                .toList();
+        Predicate<Checker> isAsked = checker -> asked.contains(checker.name());
+        Predicate<Checker> applies =
+                isAsked.or(checker -> checker.concerns(simulated.run().history()));
+        if (cluster.transactions()) {
+            return Stream.concat(Checkers.TRANSACTIONS.stream(), Stream.of(Checkers.DURABILITY))
+                    .filter(applies)
+                    .toList();
+        }
+        List<Checker> models =
+                cluster.protocol().keepsSessions(cluster.settings()) ? WITH_SESSIONS : Checkers.ALL;
+        List<Checker> own = Checkers.OF_WORKLOADS.stream().filter(applies).toList();
+        return own.isEmpty()
+                ? models
+                : Stream.concat(own.stream(), models.stream().filter(isAsked)).toList();
     }
 
     /** The outcome of a report. */

@@ -23,6 +23,8 @@ public sealed interface Command extends Described
                 Command.Acquire,
                 Command.Release,
                 Command.Transaction,
+                Command.Generate,
+                LogRequest,
                 ZnodeRequest {
     /** The object that it uses. */
     String key();
@@ -573,6 +575,19 @@ public sealed interface Command extends Described
         @Override
         public boolean locks() {
             return true;
+        }
+    }
+
+    /** Returns an id that no other operation gets, of any type. */
+    record Generate(String key) implements Command {
+        @Override
+        public void describe(Description to) {
+            to.word("generate").key(key);
+        }
+
+        @Override
+        public String function() {
+            return "generate";
         }
     }
 

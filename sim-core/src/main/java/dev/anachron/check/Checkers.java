@@ -7,6 +7,7 @@ import dev.anachron.check.clock.StrongClockCondition;
 import dev.anachron.check.convergence.Convergence;
 import dev.anachron.check.coordination.SessionLifetime;
 import dev.anachron.check.coordination.SingleSystemImage;
+import dev.anachron.check.ids.UniqueIds;
 import dev.anachron.check.invariant.Agreement;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.invariant.ElectionSafety;
@@ -18,9 +19,11 @@ import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.invariant.StateMachineSafety;
 import dev.anachron.check.invariant.Termination;
 import dev.anachron.check.invariant.Validity;
+import dev.anachron.check.kafka.OrderedLogs;
 import dev.anachron.check.linearizability.Linearizable;
 import dev.anachron.check.lock.MutualExclusion;
 import dev.anachron.check.lock.TokenOrder;
+import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.prefix.ConsistentPrefix;
 import dev.anachron.check.register.Regular;
 import dev.anachron.check.register.Safe;
@@ -83,11 +86,15 @@ public final class Checkers {
     public static final List<Checker> COORDINATION =
             List.of(new SessionLifetime(), new SingleSystemImage());
 
+    /** Of workloads that promise no order of operations. A run that has one of them is not judged by the models. */
+    public static final List<Checker> OF_WORKLOADS =
+            List.of(NothingLost.BY_FINAL_READS, new OrderedLogs(), new UniqueIds());
+
     private Checkers() {}
 
     /** All of them. */
     public static List<Checker> all() {
-        return Stream.of(ALL, COORDINATION, TRANSACTIONS, List.of(NO_EXCEPTIONS))
+        return Stream.of(ALL, COORDINATION, TRANSACTIONS, OF_WORKLOADS, List.of(NO_EXCEPTIONS))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -20,10 +20,13 @@ import dev.anachron.check.measure.LostWrites;
 import dev.anachron.check.measure.MessagesPerOperation;
 import dev.anachron.check.measure.MissingMoney;
 import dev.anachron.check.measure.MostSiblings;
+import dev.anachron.check.measure.OkFraction;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.ProbeLatency;
 import dev.anachron.check.measure.RefusedWrites;
 import dev.anachron.check.measure.ReturnedItems;
+import dev.anachron.check.measure.ServerMessages;
+import dev.anachron.check.measure.StableLatency;
 import dev.anachron.check.measure.StaleReads;
 import dev.anachron.check.measure.StaleVersions;
 import dev.anachron.check.measure.StalenessTime;
@@ -79,6 +82,13 @@ public final class Measures {
             .sorted(Comparator.comparing(Measure::name))
             .toList();
 
+    /** The figures that Maelstrom reports. A run has them all if its scenario names one. */
+    public static final List<Measure> OF_MAELSTROM = Stream.concat(
+                    Stream.<Measure>of(
+                            new OkFraction(false), new OkFraction(true), new ServerMessages()),
+                    StableLatency.ALL.stream())
+            .toList();
+
     /** These, and what the names ask for beyond them, for example {@code fresh-at.25ms}. */
     public static List<Measure> with(List<Measure> known, Stream<String> names) {
         return Stream.concat(known.stream(), beyond(known, names)).toList();
@@ -89,7 +99,10 @@ public final class Measures {
         return names.distinct()
                 .<Measure>flatMap(name -> name.equals(BehindFor.NAME)
                         ? Stream.of(new BehindFor())
-                        : FreshReads.named(name).stream())
+                        : OF_MAELSTROM.stream().anyMatch(one -> one.name().equals(name))
+                                ? OF_MAELSTROM.stream()
+                                : FreshReads.named(name).stream())
+                .distinct()
                 .filter(measure -> !known.contains(measure));
     }
 

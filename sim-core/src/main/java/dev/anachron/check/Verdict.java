@@ -2,6 +2,7 @@ package dev.anachron.check;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.Collections;
 import java.util.Comparator;
@@ -96,6 +97,11 @@ public record Verdict(
         /** Evidence without a fact. */
         public Evidence(int operation, long atNanos, String text) {
             this(operation, atNanos, text, null, Version.NONE);
+        }
+
+        /** An operation with its result. */
+        public static Evidence of(Operation operation) {
+            return new Evidence(operation.id(), operation.invokedNanos(), operation.text());
         }
 
         /** Evidence about a recorded fact. */

@@ -2,6 +2,7 @@ package dev.anachron.client;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Description;
+import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
@@ -43,6 +44,7 @@ public final class Client implements Node {
             WorkDone.class,
             GiveUp.class,
             ScriptStep.class,
+            FinalRead.class,
             SessionClient.AliveDue.class);
 
     // There is one operation under way at most, hence one timer of each kind.
@@ -63,6 +65,9 @@ public final class Client implements Node {
     private Hold hold = Hold.NONE;
     private long serial;
     private int process;
+    /** Whether the final reads have begun. */
+    private boolean ending;
+
     private @Nullable Waiting waiting;
     /** The next step after the current work; null if there is none. */
     private @Nullable LongFunction<Step> afterWork;
@@ -146,6 +151,14 @@ public final class Client implements Node {
         @Override
         public void describe(Description to) {
             to.word("ScriptStep").value(command);
+        }
+    }
+
+    /** A final read is due; the engine sets this timer. */
+    public record FinalRead(int index, Command command, NodeId node) implements Timer {
+        @Override
+        public void describe(Description to) {
+            to.word("FinalRead").value(command).word("at").value(node);
         }
     }
 
@@ -278,11 +291,16 @@ public final class Client implements Node {
             onWorkDone(out);
         } else if (timer instanceof ScriptStep step) {
             onScriptStep(step, out);
+        } else if (timer instanceof FinalRead read) {
+            ending = true;
+            onScriptStep(new ScriptStep(read.index(), read.command(), null, read.node()), out);
         }
     }
 
     private void onNextOperation(Outbox out) {
-        if (workload != null && context.clock().nowNanos() >= workload.untilNanos()) {
+        if (workload != null
+                && context.clock().nowNanos()
+                        >= Math.min(workload.untilNanos(), settings.active().untilNanos())) {
             return;
         }
         // Drawn even if the client is busy, so that the workload does not depend on the answers.
@@ -352,11 +370,13 @@ public final class Client implements Node {
     }
 
     private void scheduleNext(Outbox out) {
+        long earlyNanos =
+                Math.max(0, settings.active().fromNanos() - context.clock().nowNanos());
         if (settings.pace() instanceof Pace.Rate rate) {
             long gapNanos = paceDraws.wholeExponential(SimTime.SECOND / rate.perSecond());
-            out.setTimer(NEXT_OPERATION, Math.max(1, gapNanos));
+            out.setTimer(NEXT_OPERATION, SimTime.plus(earlyNanos, Math.max(1, gapNanos)));
         } else if (settings.pace() instanceof Pace.Think think) {
-            out.setTimer(NEXT_OPERATION, think.nanos());
+            out.setTimer(NEXT_OPERATION, SimTime.plus(earlyNanos, think.nanos()));
         }
     }
 
@@ -496,6 +516,12 @@ public final class Client implements Node {
         out.cancelTimer(GIVE_UP);
         if (outcome == Outcome.INFO) {
             process += context.clients();
+        }
+        if (ending && done != null && current.request.command() instanceof LogRequest.Poll poll) {
+            LogRequest.Poll rest = poll.after(done.value());
+            if (!rest.equals(poll)) { // a poll may return only a part of a log
+                script.addFirst(new ScriptStep(0, rest, null, current.asked));
+            }
         }
         follow(current.ofWorkload ? after(current, outcome, done) : Step.REST, out);
     }

@@ -2,6 +2,7 @@ package dev.anachron.client;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.spi.ConsistencyLevel;
 
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.List;
  * @param retryNanos the time without an answer after which it asks the next node
  * @param timeoutNanos the time after which it gives an operation up as {@code info}
  * @param insistence whether it waits for answers, and pauses between attempts
+ * @param active when its workload begins and ends
  */
 public record ClientSettings(
         NodeId id,
@@ -28,7 +30,32 @@ public record ClientSettings(
         SessionRules rules,
         long retryNanos,
         long timeoutNanos,
-        Insistence insistence) {
+        Insistence insistence,
+        Active active) {
+    /** A client that is active all the time. */
+    public ClientSettings(
+            NodeId id,
+            List<NodeId> sees,
+            Pace pace,
+            Levels levels,
+            ReadPolicy policy,
+            SessionRules rules,
+            long retryNanos,
+            long timeoutNanos,
+            Insistence insistence) {
+        this(
+                id,
+                sees,
+                pace,
+                levels,
+                policy,
+                rules,
+                retryNanos,
+                timeoutNanos,
+                insistence,
+                Active.ALWAYS);
+    }
+
     /** A client that waits for each answer, and does not pause between two attempts. */
     public ClientSettings(
             NodeId id,
@@ -44,8 +71,44 @@ public record ClientSettings(
 
     /** Another client that behaves like this one. */
     public ClientSettings named(NodeId other) {
+        return named(other, sees);
+    }
+
+    /** Another client that behaves like this one, at these nodes. */
+    public ClientSettings named(NodeId other, List<NodeId> nodes) {
         return new ClientSettings(
-                other, sees, pace, levels, policy, rules, retryNanos, timeoutNanos, insistence);
+                other,
+                nodes,
+                pace,
+                levels,
+                policy,
+                rules,
+                retryNanos,
+                timeoutNanos,
+                insistence,
+                active);
+    }
+
+    /** This client with a workload that ends at this moment, or sooner. */
+    public ClientSettings endingBy(long nanos) {
+        return nanos >= active.untilNanos()
+                ? this
+                : new ClientSettings(
+                        id,
+                        sees,
+                        pace,
+                        levels,
+                        policy,
+                        rules,
+                        retryNanos,
+                        timeoutNanos,
+                        insistence,
+                        new Active(active.fromNanos(), nanos));
+    }
+
+    /** The time in which a workload begins operations. */
+    public record Active(long fromNanos, long untilNanos) {
+        public static final Active ALWAYS = new Active(0, SimTime.NEVER);
     }
 
     /** The levels of reads and of all other operations. */

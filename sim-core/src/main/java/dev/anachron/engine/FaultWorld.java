@@ -128,6 +128,10 @@ final class FaultWorld implements World {
     }
 
     void strike(Fault fault) {
+        boolean healed = kernel.nowNanos() >= kernel.setup().finalReads().healNanos();
+        if (healed && !(fault instanceof UncaughtException)) {
+            return;
+        }
         struckAtNanos = kernel.loop().nowNanos();
         type = fault.type();
         Strike fresh = fault.inject(this);

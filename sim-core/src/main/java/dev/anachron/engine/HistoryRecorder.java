@@ -13,6 +13,7 @@ import dev.anachron.history.Outcome;
 import dev.anachron.spi.Response;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Records the operations of clients with their true times, in the history and in the trace. */
@@ -72,6 +73,11 @@ final class HistoryRecorder implements OperationLog {
     @Override
     public boolean hasOpenCopy(NodeId client, long serial) {
         return copies.isOpen(client, serial);
+    }
+
+    /** The commands so far. */
+    Stream<Command> commands() {
+        return operations.stream().map(Operation::command);
     }
 
     History finish(Circumstances circumstances) {

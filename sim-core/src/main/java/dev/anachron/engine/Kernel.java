@@ -165,7 +165,10 @@ final class Kernel implements FaultCounters {
                 seed,
                 loop.nowNanos(),
                 loop.events(),
-                history.finish(new Circumstances(isLeaderless(), recorder.lastFaultNanos())),
+                history.finish(new Circumstances(
+                        isLeaderless(),
+                        recorder.lastFaultNanos(),
+                        setup.finalReads().atNanos())),
                 trace.apply(recorder.hash(random)),
                 recorder.messages(),
                 faultReports(),
@@ -178,7 +181,8 @@ final class Kernel implements FaultCounters {
                 liars,
                 others.isEmpty() ? protocol.finalState(disks.nodes()) : null,
                 causes == null ? new TreeMap<>() : causes.underWay(),
-                exceptions);
+                exceptions,
+                protocol.localMessages());
         Trace ended = run.trace().with(aftermath);
         return run.with(causes == null ? ended : ended.with(causes.reasons(), causes.log()));
     }
@@ -236,6 +240,9 @@ final class Kernel implements FaultCounters {
                     new Client.ScriptStep(i, step.command(), step.level(), step.asks());
             recorder.causedBy(TraceEvent.NO_INPUT);
             process(step.client()).arm(due, step.atNanos());
+        }
+        if (setup.endsWithReads()) {
+            new FinalPhase(this, history).plan();
         }
     }
 
@@ -319,7 +326,7 @@ final class Kernel implements FaultCounters {
 
     private void startClient(int index, int number) {
         ClientPlan plan = setup.clients().get(index);
-        ClientSettings settings = plan.settings();
+        ClientSettings settings = plan.settings().endingBy(setup.finalReads().healNanos());
         Workload workload = plan.workload() == null
                 ? null
                 : plan.workload().factory().apply(plan.workloadSettings(), number);
@@ -463,6 +470,11 @@ final class Kernel implements FaultCounters {
 
     Network network() {
         return network;
+    }
+
+    /** Ends all faults. */
+    void heal() {
+        List.copyOf(faults).forEach(FaultWorld::heal);
     }
 
     FaultWorld fault(int index) {

@@ -1,6 +1,7 @@
 package dev.anachron.engine;
 
 import dev.anachron.scenario.Setup;
+import dev.anachron.spi.Protocol;
 import dev.anachron.trace.InsightEvents;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
@@ -101,12 +102,19 @@ public final class SecondLook {
      *     much memory
      */
     public static Run watched(Run run, Setup setup, LongPredicate wanted) {
+        Protocol protocol = setup.cluster().protocol();
+        if (protocol.repeatability() == Protocol.Repeatability.NONE) {
+            return run;
+        }
         Watch watch = new Watch(wanted);
         Kernel kernel = new Kernel(setup, run.seed(), new Recorder(true, null), watch);
         String hash = kernel.run(null, Trace::notKept).trace().hash();
-        if (!hash.equals(run.trace().hash())) {
+        if (hash.equals(run.trace().hash())) {
+            return run.with(watch.states());
+        }
+        if (protocol.repeatability() == Protocol.Repeatability.CERTAIN) {
             throw new IllegalStateException("a run that is looked at is another run");
         }
-        return run.with(watch.states());
+        return run;
     }
 }

@@ -217,7 +217,9 @@ public final class Explanation {
                             new StoryBuilder(run, causes));
         }
         StoryBuilder story = new StoryBuilder(run.part(verdict), causes);
-        if (isAboutSessions(subject, run)) {
+        if (Checkers.OF_WORKLOADS.stream().anyMatch(checker -> checker.name().equals(subject))) {
+            return WorkloadStory.of(blamed, story);
+        } else if (isAboutSessions(subject, run)) {
             return SessionSteps.story(verdict, facts, story);
         } else if (subject.equals(EmptyReads.NAME) && !blamed.isEmpty()) {
             return EmptyReadStory.of(new EmptyReads().errors(story.part), story);

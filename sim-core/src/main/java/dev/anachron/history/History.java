@@ -1,6 +1,7 @@
 package dev.anachron.history;
 
 import dev.anachron.base.Series;
+import dev.anachron.base.SimTime;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,8 +37,14 @@ public record History(List<Operation> operations, Circumstances circumstances) {
      *     writes, so that they are not positions in a log
      * @param lastFaultNanos the last beginning or end of a fault; {@link Long#MIN_VALUE} without
      *     faults
+     * @param finalReadsNanos the operations from this moment on are final reads; {@link SimTime#NEVER} without any
      */
-    public record Circumstances(boolean leaderless, long lastFaultNanos) {
+    public record Circumstances(boolean leaderless, long lastFaultNanos, long finalReadsNanos) {
+        /** Of a run without final reads. */
+        public Circumstances(boolean leaderless, long lastFaultNanos) {
+            this(leaderless, lastFaultNanos, SimTime.NEVER);
+        }
+
         public static final Circumstances UNKNOWN = new Circumstances(false, Long.MIN_VALUE);
     }
 
@@ -93,6 +100,11 @@ public record History(List<Operation> operations, Circumstances circumstances) {
         SortedMap<String, History> byKey = new TreeMap<>();
         operationsOf.forEach((key, ofKey) -> byKey.put(key, with(ofKey)));
         return byKey;
+    }
+
+    /** Whether the operation came after the healing and the wait. */
+    public boolean isFinal(Operation operation) {
+        return operation.invokedNanos() >= circumstances.finalReadsNanos();
     }
 
     /** The reads that returned a value. */

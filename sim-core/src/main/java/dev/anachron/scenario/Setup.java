@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param clients the clients
  * @param script single operations beside the workloads
  * @param faults the faults
+ * @param finalReads the healing and the reads with which the run ends
  */
 public record Setup(
         long durationNanos,
@@ -44,7 +45,19 @@ public record Setup(
         Links network,
         List<ClientPlan> clients,
         List<ScriptStep> script,
-        List<PlannedFault> faults) {
+        List<PlannedFault> faults,
+        FinalReads finalReads) {
+    /** A set-up without final reads. */
+    public Setup(
+            long durationNanos,
+            Cluster cluster,
+            Links network,
+            List<ClientPlan> clients,
+            List<ScriptStep> script,
+            List<PlannedFault> faults) {
+        this(durationNanos, cluster, network, clients, script, faults, FinalReads.NONE);
+    }
+
     public Setup {
         clients = List.copyOf(clients);
         script = List.copyOf(script);
@@ -53,7 +66,32 @@ public record Setup(
 
     /** This set-up with another duration. */
     public Setup lasting(long nanos) {
-        return new Setup(nanos, cluster, network, clients, script, faults);
+        return new Setup(nanos, cluster, network, clients, script, faults, finalReads);
+    }
+
+    /** Whether it has final reads. */
+    public boolean endsWithReads() {
+        return !finalReads.equals(FinalReads.NONE);
+    }
+
+    /** This set-up with other faults. */
+    public Setup with(List<PlannedFault> others) {
+        return new Setup(durationNanos, cluster, network, clients, script, others, finalReads);
+    }
+
+    /**
+     * The end of a run as Jepsen has it: heal, wait, and read every changed object at every node.
+     *
+     * @param healNanos the moment at which workloads stop and all faults end
+     * @param waitNanos the time from then until the reads
+     */
+    public record FinalReads(long healNanos, long waitNanos) {
+        public static final FinalReads NONE = new FinalReads(SimTime.NEVER, 0);
+
+        /** The moment of the reads; {@link SimTime#NEVER} if there are none. */
+        public long atNanos() {
+            return SimTime.plus(healNanos, waitNanos);
+        }
     }
 
     /** The measurements that probing clients request. */
@@ -136,6 +174,11 @@ public record Setup(
                 Map<NodeId, ClockError> clocks,
                 Work work) {
             this(protocol, nodes, Regions.NONE, Shards.undivided(nodes), settings, clocks, work);
+        }
+
+        /** Whether clients send it transactions, and nothing else. */
+        public boolean transactions() {
+            return protocol.transactions(settings);
         }
 
         /** The version that a node has at the start. */
@@ -276,7 +319,13 @@ public record Setup(
      * @param workloadSettings the workload's settings, including defaults
      */
     public record ClientPlan(
-            ClientSettings settings, @Nullable WorkloadKind workload, Settings workloadSettings) {}
+            ClientSettings settings, @Nullable WorkloadKind workload, Settings workloadSettings) {
+        /** Whether it has a session with a coordination service, and does only what its workload says. */
+        public boolean hasSession() {
+            return workload != null
+                    && workload.factory().apply(workloadSettings, 1).needsSessions();
+        }
+    }
 
     /**
      * A command that the client sends at this instant, or after its current operation.

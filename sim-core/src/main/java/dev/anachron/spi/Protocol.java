@@ -1,5 +1,7 @@
 package dev.anachron.spi;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.LogRequest;
 import dev.anachron.base.Shards;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,39 @@ public interface Protocol extends EarlierHooks {
     /** Whether clients send it transactions, and nothing else. */
     default boolean transactions() {
         return false;
+    }
+
+    /** As {@link #transactions()}, for a protocol in which that depends on its settings. */
+    default boolean transactions(Settings settings) {
+        return transactions();
+    }
+
+    /** Whether its nodes know such commands. Few generate ids or keep logs. */
+    default boolean serves(Class<? extends Command> kind) {
+        return kind != Command.Generate.class && !LogRequest.class.isAssignableFrom(kind);
+    }
+
+    /** How far a run of it can be repeated from its seed. */
+    default Repeatability repeatability() {
+        return Repeatability.CERTAIN;
+    }
+
+    /** How far runs can be repeated. */
+    enum Repeatability {
+        /** A run that differs shows a mistake. */
+        CERTAIN,
+        /** Its nodes may have threads, whose races the simulation does not decide. */
+        LIKELY,
+        /** Its nodes follow the machine's clock. */
+        NONE
+    }
+
+    /**
+     * How many messages of this run did not use the network, such as those to a service beside the cluster, up to the last
+     * answer to a client.
+     */
+    default long localMessages() {
+        return 0;
     }
 
     /** Whether the answer to an addition has the new sum. */

@@ -22,19 +22,31 @@ import org.jspecify.annotations.Nullable;
  * @param finalState what the nodes of all shards hold together; null if their protocol does not say
  * @param underWay by their ids, the disturbed messages that no receiver has taken up
  * @param exceptions those that crashed nodes, in the order of time
+ * @param localMessages the number of messages of nodes that did not use the network
  */
 public record Aftermath(
         List<Insight> onDisks,
         SortedSet<NodeId> liars,
         @Nullable FinalState finalState,
         SortedMap<Long, Disturbance> underWay,
-        List<NodeException> exceptions) {
+        List<NodeException> exceptions,
+        long localMessages) {
     /** For a run without traitors, in which all nodes were up at the end. */
     public static final Aftermath NONE = new Aftermath(List.of(), Collections.emptySortedSet());
 
     public Aftermath {
         onDisks = List.copyOf(onDisks);
         exceptions = List.copyOf(exceptions);
+    }
+
+    /** Without local messages. */
+    public Aftermath(
+            List<Insight> onDisks,
+            SortedSet<NodeId> liars,
+            @Nullable FinalState finalState,
+            SortedMap<Long, Disturbance> underWay,
+            List<NodeException> exceptions) {
+        this(onDisks, liars, finalState, underWay, exceptions, 0);
     }
 
     /** Without exceptions. */
@@ -60,6 +72,7 @@ public record Aftermath(
                 liars.stream().filter(concerned).collect(Collectors.toCollection(TreeSet::new)),
                 finalState,
                 underWay,
-                exceptions.stream().filter(one -> concerned.test(one.node())).toList());
+                exceptions.stream().filter(one -> concerned.test(one.node())).toList(),
+                localMessages);
     }
 }

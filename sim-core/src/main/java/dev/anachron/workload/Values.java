@@ -2,7 +2,9 @@ package dev.anachron.workload;
 
 import dev.anachron.base.Value;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Values that a reader can follow. All clients of a run share them, so that each is used once. */
 public final class Values {
@@ -11,8 +13,15 @@ public final class Values {
             "soap", "peas", "corn", "fish", "honey", "beans", "pears", "cake", "oats", "kiwis",
             "flour", "leeks", "tofu", "plums", "pasta", "limes", "soup", "dates", "cream");
 
+    private final Map<List<Long>, ActiveKeys> keys = new LinkedHashMap<>();
     private long numbers;
     private int groceries;
+
+    /** The keys that are in use, for workloads with the same number of keys and of writes to each. */
+    public ActiveKeys keys(long count, long writesPerKey) {
+        return keys.computeIfAbsent(
+                List.of(count, writesPerKey), unused -> new ActiveKeys(count, writesPerKey));
+    }
 
     /** 1, 2, 3, … */
     public long nextNumber() {

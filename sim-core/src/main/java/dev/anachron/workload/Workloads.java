@@ -6,6 +6,8 @@ import dev.anachron.workload.coordination.Registration;
 import dev.anachron.workload.coordination.ServerList;
 import dev.anachron.workload.coordination.WatchedValue;
 import dev.anachron.workload.counter.CounterWorkload;
+import dev.anachron.workload.ids.UniqueIdsWorkload;
+import dev.anachron.workload.kafka.KafkaWorkload;
 import dev.anachron.workload.lock.LockWorkload;
 import dev.anachron.workload.probe.ProbeWorkload;
 import dev.anachron.workload.register.RegisterWorkload;
@@ -29,15 +31,18 @@ public final class Workloads {
             CounterWorkload.KIND,
             ServerList.KIND,
             LowestNode.ELECTION,
+            KafkaWorkload.KIND,
             ListAppendWorkload.KIND,
             LockWorkload.KIND,
             LowestNode.LOCK_QUEUE,
             OnCallWorkload.KIND,
             ProbeWorkload.KIND,
             RegisterWorkload.KIND,
+            ListAppendWorkload.RW_REGISTER,
             Registration.KIND,
             StockWorkload.KIND,
             TextWorkload.KIND,
+            UniqueIdsWorkload.KIND,
             UsernameWorkload.KIND);
 
     private Workloads() {}

@@ -21,8 +21,9 @@ import org.apache.spark.SparkFiles;
  *
  * @param places the name of each file or folder, below a folder of its own
  * @param contents the bytes of all their files, by path
+ * @param arguments those of a program
  */
-record OwnFiles(List<String> places, Map<String, byte[]> contents) implements Serializable {
+record OwnFiles(List<String> places, Map<String, byte[]> contents, List<String> arguments) implements Serializable {
 
     static OwnFiles inUse() {
         List<String> places = new ArrayList<>();
@@ -43,7 +44,7 @@ record OwnFiles(List<String> places, Map<String, byte[]> contents) implements Se
                         "cannot send " + place + " to the executors: " + e.getMessage());
             }
         }
-        return new OwnFiles(places, contents);
+        return new OwnFiles(places, contents, OwnProtocols.argumentsInUse());
     }
 
     /** Lets scenarios name the protocols for as long as this process lives. An executor inside the driver has them already. */

@@ -2,6 +2,7 @@ package dev.anachron.load.section;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards.Shard;
+import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ClientSettings.Pace;
 import dev.anachron.client.Guarantee;
@@ -51,15 +52,19 @@ public final class ClientsReader {
 
     static final List<Key> DECLARED = List.of(
             new Key("name", "Its name. Nodes and clients share one set of names."),
-            new Key("count", "A group of this many clients, which all behave like this one."),
+            new Key(
+                    "count",
+                    "A group of this many clients, which all behave like this one; 2n is two for each node."),
             new Key(
                     "sees",
                     Syntax.oneOrMore(Syntax.single()),
-                    "The nodes that it may ask, the first one first. Default: all."),
+                    "The nodes that it may ask, the first one first; round-robin gives each client one node. Default: all."),
             new Key(
                     "workload",
                     Defined.WORKLOAD,
                     "The operations that it sends. Without a workload it only follows the script."),
+            new Key("from", "When its workload begins. Default: 0."),
+            new Key("until", "When its workload ends. Default: never."),
             new Key("rate", "Operations per second on average, for example 50/s."),
             new Key("think", "The pause after each operation, instead of a rate. Default: 10ms."),
             new Key(
@@ -98,6 +103,9 @@ public final class ClientsReader {
             new Key("timeout", "After this long it gives an operation up. Default: 1s."));
 
     public static final List<String> KEYS = Key.names(DECLARED);
+
+    /** As the value of {@code sees}: the first such client sees the first node, the second the second, and so on. */
+    public static final String ROUND_ROBIN = "round-robin";
 
     private static final int CLIENTS_AT_MOST = Limit.CLIENTS.most();
 
@@ -150,7 +158,7 @@ public final class ClientsReader {
             names.add(name);
             return;
         }
-        int count = fields.read("count", ClientsReader::count, 1);
+        int count = fields.read("count", text -> count(text, nodes.size()), 1);
         List<String> members =
                 IntStream.rangeClosed(1, count).mapToObj(i -> name + i).toList();
         members.stream()
@@ -163,8 +171,11 @@ public final class ClientsReader {
         names.addAll(members);
     }
 
-    private static int count(String text) throws Malformed {
-        long count = Quantities.whole(text);
+    /** The size of a group: {@code 3}, or {@code 2n} for two clients for each node. */
+    public static int count(String text, int nodes) throws Malformed {
+        long count = text.matches("\\d{1,9}n")
+                ? Quantities.whole(text.substring(0, text.length() - 1)) * Math.max(1, nodes)
+                : Quantities.whole(text);
         if (count < 1 || count > GROUPED_AT_MOST) {
             throw new Malformed(
                     "a group of " + text + " clients; expected 1 to " + GROUPED_AT_MOST);
@@ -194,6 +205,7 @@ public final class ClientsReader {
     List<ClientPlan> read(
             Parties parties, List<WorkloadKind> workloads, @Nullable Cluster cluster) {
         List<ClientPlan> plans = new ArrayList<>();
+        int turn = 0;
         for (Fields fields : clients) {
             ClientPlan plan = client(fields, parties, workloads, cluster);
             WorkloadKind kind = plan.workload();
@@ -210,14 +222,16 @@ public final class ClientsReader {
             if (kind != null && cluster != null) {
                 unfit(fields, kind, plan, cluster);
             }
-            List<String> group = groups.get(plan.settings().id().name());
-            if (group == null) {
-                plans.add(plan);
-            } else {
-                group.forEach(member -> plans.add(new ClientPlan(
-                        plan.settings().named(new NodeId(member)),
+            String name = plan.settings().id().name();
+            for (String member : groups.getOrDefault(name, List.of(name))) {
+                List<NodeId> sees = plan.settings().sees();
+                if (isRoundRobin(fields) && !sees.isEmpty()) {
+                    sees = List.of(sees.get(turn++ % sees.size()));
+                }
+                plans.add(new ClientPlan(
+                        plan.settings().named(new NodeId(member), sees),
                         plan.workload(),
-                        plan.workloadSettings())));
+                        plan.workloadSettings()));
             }
             if (kind != null
                     && names.size() > CLIENTS_AT_MOST
@@ -244,9 +258,16 @@ public final class ClientsReader {
         } else if (probe) {
             probes(client, plan.settings().sees(), cluster);
         }
+        if (!kind.factory().apply(plan.workloadSettings(), 1).changes().stream()
+                .allMatch(cluster.protocol()::serves)) {
+            problems.add(
+                    client.placeOf("workload"),
+                    "the workload '" + kind.name() + "'" + notServed(cluster));
+            return;
+        }
         boolean transactions = kind.factory().apply(plan.workloadSettings(), 1).transactions();
         String protocol = cluster.protocol().name();
-        if (transactions != cluster.protocol().transactions()) {
+        if (transactions != cluster.transactions()) {
             problems.add(
                     client.placeOf("workload"),
                     transactions
@@ -272,6 +293,12 @@ public final class ClientsReader {
         }
     }
 
+    /** The end of a message about commands that the protocol does not know. */
+    static String notServed(Cluster cluster) {
+        return " is not served by the protocol '" + cluster.protocol().name()
+                + "'; expected protocol: program";
+    }
+
     /** Few protocols have sessions, and their clients work at their own pace. */
     private void sessions(
             Fields client, WorkloadKind kind, ClientSettings settings, Cluster cluster) {
@@ -290,6 +317,11 @@ public final class ClientsReader {
                     client.placeOf(Consistency.KEY),
                     "a client with a session reads from its own server, never by a broadcast;"
                             + " expected the level 'session', or 'leader' for a sync before each read");
+        }
+        if (!settings.active().equals(ClientSettings.Active.ALWAYS)) {
+            problems.add(
+                    client.place(),
+                    "a client with a session has no 'from' and 'until'; expected think, the time before it begins");
         }
         if (client.find("rate") != null) {
             problems.add(
@@ -339,7 +371,8 @@ public final class ClientsReader {
                 fields.read(
                         "retry", Quantities::positiveDuration, retryNanos(cluster, timeoutNanos)),
                 timeoutNanos,
-                insistence(fields));
+                insistence(fields),
+                active(fields));
         Settings workloadSettings = workload == null ? Settings.of(Map.of()) : reader.settings();
         return new ClientPlan(settings, workload, workloadSettings);
     }
@@ -419,8 +452,37 @@ public final class ClientsReader {
         return new Insistence(waits, fields.read("backoff", Quantities::positiveDuration, 0L));
     }
 
+    private ClientSettings.Active active(Fields fields) {
+        ClientSettings.Active active = new ClientSettings.Active(
+                fields.read("from", Quantities::duration, 0L),
+                fields.read("until", Quantities::positiveDuration, SimTime.NEVER));
+        if (active.untilNanos() <= active.fromNanos()) {
+            problems.add(
+                    fields.placeOf("until"),
+                    "the client ends before it begins; expected more than its 'from'");
+        } else if (!active.equals(ClientSettings.Active.ALWAYS)
+                && fields.find("workload") == null) {
+            problems.add(
+                    fields.place(),
+                    "'from' and 'until' are about a workload; expected for example workload: register");
+        }
+        return active;
+    }
+
+    private static boolean isRoundRobin(Fields fields) {
+        return fields.find("sees") instanceof Tree.Scalar word && ROUND_ROBIN.equals(word.text());
+    }
+
     private List<String> sees(Fields fields, Parties parties) {
         Tree tree = fields.find("sees");
+        if (tree != null && isRoundRobin(fields)) {
+            if (parties.shards().divided()) {
+                problems.add(
+                        tree.place(),
+                        "a client must see a node of each shard; expected a list of nodes");
+            }
+            return parties.nodes();
+        }
         if (tree == null || (tree instanceof Tree.Scalar scalar && "all".equals(scalar.text()))) {
             return parties.nodes();
         }

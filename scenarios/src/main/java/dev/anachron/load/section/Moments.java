@@ -11,8 +11,9 @@ import java.math.BigInteger;
  * Reads {@code at:} and checks that it is within the run.
  *
  * @param durationNanos the run's duration; {@code SimTime.NEVER} if it could not be read
+ * @param healNanos the moment from which nothing may happen but the final reads
  */
-record Moments(long durationNanos) {
+record Moments(long durationNanos, long healNanos) {
     private static final BigInteger PPB = BigInteger.valueOf(SimTime.SECOND);
 
     /** Whether a clock with this error stays within the range of times until the end of the run. */
@@ -27,7 +28,20 @@ record Moments(long durationNanos) {
         return shown.compareTo(BigInteger.valueOf(SimTime.LAST)) <= 0;
     }
 
+    /** The moment of a step or a fault. */
     long at(Fields fields) {
+        long at = withinRun(fields);
+        if (at >= healNanos && at < durationNanos) {
+            fields.problems()
+                    .add(
+                            fields.placeOf("at"),
+                            "this is in the quiet time before the final reads; expected less than their 'heal' of "
+                                    + SimTime.span(healNanos));
+        }
+        return at;
+    }
+
+    long withinRun(Fields fields) {
         Tree tree = fields.need("at", "2s");
         long at = tree == null ? 0 : fields.read("at", Quantities::duration, 0L);
         if (tree != null && at >= durationNanos) {

@@ -42,6 +42,7 @@ public final class NetworkReader {
                     "latency",
                     Defined.LATENCY,
                     "How long a message travels, also between clients and nodes. Default: 1ms."),
+            new Key("clients", Defined.LATENCY, "Another latency between clients and nodes."),
             new Key(
                     "regions",
                     Syntax.mapOf(Syntax.oneOrMore(Syntax.single())),
@@ -67,6 +68,7 @@ public final class NetworkReader {
     public static final List<String> LINK_KEYS = Key.names(LINK);
 
     private static final Latency STANDARD = Latency.constant(1_000_000);
+    private static final long CLIENT_LINKS_AT_MOST = 1_000_000;
     private static final long QUEUE_BYTES = 64_000;
 
     private final Problems problems;
@@ -109,6 +111,7 @@ public final class NetworkReader {
         double loss = fields.share("loss", Quantities::probability, 0.0);
         Single single = new Single(loss, messageTypes, types(fields, messageTypes));
         single.latencies.putAll(regions.between(fields.find("between")));
+        clients(fields.find("clients"), single);
         links(fields.find("links"), single);
         boolean fifo = fields.read("fifo", SettingsReader::flag, inOrder);
         Topology topology = regions.remote(
@@ -130,6 +133,25 @@ public final class NetworkReader {
             this.loss = loss;
             this.messageTypes = messageTypes;
             this.standardTypes = standardTypes;
+        }
+    }
+
+    private void clients(@Nullable Tree tree, Single single) {
+        if (tree == null) {
+            return;
+        }
+        if ((long) parties.clients().size() * parties.nodes().size() > CLIENT_LINKS_AT_MOST) {
+            problems.add(
+                    tree.place(),
+                    "too many links between clients and nodes for a latency of their own; expected at most "
+                            + CLIENT_LINKS_AT_MOST);
+            return;
+        }
+        Latency latency = new LatencyReader(problems).read(tree, STANDARD);
+        for (Topology.Link link :
+                Topology.links(Parties.ids(parties.clients()), Parties.ids(parties.nodes()))) {
+            single.latencies.put(link, latency);
+            single.latencies.put(link.reversed(), latency);
         }
     }
 

@@ -94,6 +94,10 @@ public final class ScenarioReader {
                     Syntax.removable(Syntax.keys(ScriptReader.DECLARED)),
                     "Single operations at exact moments."),
             new Key("faults", Syntax.removable(Defined.FAULT), "The faults, each with its moment."),
+            new Key(
+                    FinalReadsReader.KEY,
+                    Syntax.keys(FinalReadsReader.DECLARED),
+                    "Ends the load and all faults, waits, and reads at every node."),
             new Key("nemesis", Syntax.keys(NemesisReader.DECLARED), "Draws faults from the seed."),
             new Key(
                     "expect",

@@ -1,6 +1,7 @@
 package dev.anachron.load.section;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Value;
@@ -31,7 +32,8 @@ public final class ScriptReader {
     private static final String UNDER_LOCK = "locked-write";
     private static final String TRANSACTION = "transaction";
     /** The commands that have a key and no value. */
-    private static final List<String> BARE = List.of("read", "delete", "acquire", "release");
+    private static final List<String> BARE =
+            List.of("read", "delete", "acquire", "release", "generate");
 
     private static final List<Key> OPERATIONS = List.of(
             new Key("read", "Reads an object: read: x."),
@@ -60,6 +62,23 @@ public final class ScriptReader {
                     Syntax.mapOf(Syntax.any()),
                     "Writes with the lock's token if the lease has not expired: { x: 1 }."),
             new Key("release", "Gives a lock back."),
+            new Key("generate", "Asks a program for a unique id: generate: id."),
+            new Key(
+                    "send",
+                    Syntax.mapOf(Syntax.any()),
+                    "Appends a message to a program's log: { x: 7 }."),
+            new Key(
+                    LogRequestReader.POLL,
+                    Syntax.mapOf(Syntax.any()),
+                    "Reads logs from these offsets on: { x: 0, y: 2 }."),
+            new Key(
+                    LogRequestReader.COMMIT,
+                    Syntax.mapOf(Syntax.any()),
+                    "Commits offsets: { x: 1 }."),
+            new Key(
+                    LogRequestReader.LIST,
+                    Syntax.oneOrMore(Syntax.single()),
+                    "Asks for committed offsets: [x, y]."),
             new Key(
                     TRANSACTION,
                     Syntax.oneOrMore(Syntax.single()),
@@ -117,12 +136,17 @@ public final class ScriptReader {
             }
             Fields fields = Fields.of(item, "a step", KEYS, problems);
             if (fields != null && isMoment(fields)) {
-                captions.read(fields, moments.at(fields), Caption.NO_STEP);
+                captions.read(fields, moments.withinRun(fields), Caption.NO_STEP);
             } else if (fields != null) {
                 Command command = command(fields);
                 long at = moments.at(fields);
                 String client = client(fields);
                 if (command != null) {
+                    if (cluster != null && !cluster.protocol().serves(command.getClass())) {
+                        problems.add(
+                                fields.place(),
+                                "'" + command.function() + "'" + ClientsReader.notServed(cluster));
+                    }
                     refuseConditional(fields, command);
                     refuseLocks(fields, command);
                     refuseTransactions(fields, command);
@@ -203,7 +227,7 @@ public final class ScriptReader {
      */
     private void refuseTransactions(Fields step, Command command) {
         boolean wanted = command instanceof Command.Transaction;
-        if (cluster != null && cluster.protocol().transactions() != wanted) {
+        if (cluster != null && cluster.transactions() != wanted) {
             String name = cluster.protocol().name();
             problems.add(
                     step.place(),
@@ -221,11 +245,7 @@ public final class ScriptReader {
     private void refuseSessions(Fields step, String client, List<ClientPlan> clients) {
         boolean reacts = clients.stream()
                 .filter(plan -> plan.settings().id().name().equals(client))
-                .anyMatch(plan -> plan.workload() != null
-                        && plan.workload()
-                                .factory()
-                                .apply(plan.workloadSettings(), 1)
-                                .needsSessions());
+                .anyMatch(ClientPlan::hasSession);
         if (reacts) {
             problems.add(
                     step.placeOf("client"),
@@ -275,15 +295,19 @@ public final class ScriptReader {
             String key = Fields.scalar(argument, Names::key, problems);
             return key == null ? null : bare(function, key);
         }
-        return function.equals(TRANSACTION)
-                ? statements.read(argument)
-                : change(function, argument);
+        return switch (function) {
+            case TRANSACTION -> statements.read(argument);
+            case LogRequestReader.POLL, LogRequestReader.COMMIT, LogRequestReader.LIST ->
+                LogRequestReader.read(function, argument, problems);
+            default -> change(function, argument);
+        };
     }
 
     private static Command bare(String function, String key) {
         return switch (function) {
             case "read" -> new Command.Read(key);
             case "delete" -> new Command.Delete(key);
+            case "generate" -> new Command.Generate(key);
             case "acquire" -> new Command.Acquire(key);
             default -> new Command.Release(key, Command.Write.OWN_TOKEN);
         };
@@ -322,6 +346,7 @@ public final class ScriptReader {
             case UNDER_LOCK -> new Command.Write(key, value, Command.Write.OWN_TOKEN);
             case "insert" -> new Command.Insert(key, value);
             case "put-if-absent" -> new Command.PutIfAbsent(key, value);
+            case "send" -> new LogRequest.Send(key, value);
             case "remove" -> new Command.Remove(key, value);
             default -> new Command.CompareAndSet(key, value, values.get(1));
         };

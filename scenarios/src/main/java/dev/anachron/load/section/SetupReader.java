@@ -65,12 +65,14 @@ public final class SetupReader {
                 shards);
         NetworkReader networkReader = NetworkReader.of(top.find("network"), named, problems);
         Parties parties = named.in(networkReader.regions());
-        Moments moments = new Moments(duration);
+        Setup.FinalReads finalReads =
+                FinalReadsReader.read(top.find(FinalReadsReader.KEY), duration, problems);
+        Moments moments = new Moments(duration, finalReads.healNanos());
         Cluster cluster = clusterReader == null
                 ? null
                 : clusterReader.read(parties, moments, catalogues.protocols());
         if (cluster != null) {
-            boolean transactions = cluster.protocol().transactions();
+            boolean transactions = cluster.transactions();
             fitting = catalogues.checkers().stream()
                     .filter(checker -> checker == Checkers.DURABILITY
                             || checker == Checkers.NO_EXCEPTIONS
@@ -97,7 +99,7 @@ public final class SetupReader {
         }
         return cluster == null
                 ? null
-                : new Setup(duration, cluster, network, clients, script, faults);
+                : new Setup(duration, cluster, network, clients, script, faults, finalReads);
     }
 
     /** Reads the clients and the script again, since each version must serve them as the cluster does. */

@@ -261,7 +261,7 @@ public final class UnusedSettings {
         }
         return switch (key) {
             case "routing" -> {
-                boolean fixed = cluster.protocol().transactions()
+                boolean fixed = cluster.transactions()
                         || (Consistency.service(cluster).keepsLocks()
                                 && client.sees().containsAll(cluster.nodes()));
                 if (fixed) {

@@ -1,10 +1,12 @@
 package dev.anachron.run.cause;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Draft;
+import dev.anachron.load.section.FinalReadsReader;
 import dev.anachron.run.cause.ForcedDeliveries.Place;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
@@ -41,6 +43,11 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
             "remove",
             "acquire",
             "release",
+            "generate",
+            "send",
+            "poll",
+            "commit-offsets",
+            "list-offsets",
             "transaction");
 
     private static final String EXCEPT = "faults.1.loss.except";
@@ -83,11 +90,13 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
                     setup.network(),
                     setup.clients(),
                     steps.stream()
-                            .filter(step -> step.atNanos() <= setup.durationNanos())
+                            .filter(step -> step.atNanos() <= setup.durationNanos()
+                                    && step.atNanos() < setup.finalReads().healNanos())
                             .filter(step -> setup.clients().stream()
                                     .anyMatch(c -> c.settings().id().equals(step.client())))
                             .toList(),
-                    faults);
+                    faults,
+                    setup.finalReads());
         });
     }
 
@@ -135,7 +144,8 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
     }
 
     private static String argument(Command command) {
-        if (command instanceof Command.Transaction) {
+        if (command instanceof Command.Transaction
+                || (command instanceof LogRequest && !(command instanceof LogRequest.Send))) {
             return command.argument();
         }
         if (command.argument().isEmpty() || command.locks()) {
@@ -184,13 +194,31 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
                 moments.add(fault.atNanos() + fault.forNanos());
             }
         }
-        moments.add(setup.durationNanos());
-        return moments.stream().distinct().sorted().toList();
+        moments.add(endNanos(setup));
+        return moments.stream()
+                .filter(at -> at <= setup.finalReads().healNanos())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The end of what can be shortened. The wait for final reads cannot, since any store is stale without it. */
+    static long endNanos(Setup setup) {
+        return Math.min(setup.durationNanos(), setup.finalReads().healNanos());
+    }
+
+    /** The frame with another such end. */
+    static Draft ending(Draft frame, Setup setup, long nanos) {
+        Draft ended = frame.with(
+                "duration", Draft.duration(nanos + setup.durationNanos() - endNanos(setup)));
+        return setup.endsWithReads()
+                ? ended.with(FinalReadsReader.KEY + ".heal", Draft.duration(nanos))
+                : ended;
     }
 
     /** The candidate with other times. */
     Candidate moved(Setup setup, LongUnaryOperator to) {
-        Draft moved = frame.with("duration", Draft.duration(to.applyAsLong(setup.durationNanos())));
+        Draft moved = ending(frame, setup, to.applyAsLong(endNanos(setup)));
         for (int i = 1; i <= frame.size("faults"); i++) {
             var fault = setup.faults().get(i - 1);
             long at = to.applyAsLong(fault.atNanos());

@@ -97,6 +97,7 @@ record Disturbed(Setup setup, List<Integer> faults, List<NodeId> clocks) {
                 setup.network(),
                 setup.clients(),
                 setup.script(),
-                left);
+                left,
+                setup.finalReads());
     }
 }

@@ -150,12 +150,6 @@ public final class Missing {
         returned.forEach(one -> places.put(one.place(), one.message().usualNanos()));
         List<PlannedFault> faults = new ArrayList<>(setup.faults());
         faults.add(new PlannedFault(0, SimTime.NEVER, new ForcedDeliveries(places)));
-        return counterfactual.of(new Setup(
-                setup.durationNanos(),
-                setup.cluster(),
-                setup.network(),
-                setup.clients(),
-                setup.script(),
-                faults));
+        return counterfactual.of(setup.with(faults));
     }
 }

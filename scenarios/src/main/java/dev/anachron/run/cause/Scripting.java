@@ -27,11 +27,15 @@ final class Scripting {
 
     void write() {
         List<ScriptStep> steps = new ArrayList<>(whole.steps());
-        List<Operation> operations = Simulation.of(setup, whole.seed())
-                .withoutTrace()
-                .run()
-                .history()
-                .operations();
+        List<Operation> operations =
+                Simulation.of(setup, whole.seed())
+                        .withoutTrace()
+                        .run()
+                        .history()
+                        .operations()
+                        .stream()
+                        .filter(one -> one.invokedNanos() < setup.finalReads().healNanos())
+                        .toList();
         for (ClientPlan client : setup.clients()) {
             if (client.workload() != null) {
                 steps.removeIf(step -> step.client().equals(client.settings().id()));
@@ -45,6 +49,8 @@ final class Scripting {
             for (int i = 1; i <= entries; i++) {
                 frame = frame.without("clients." + i + ".workload")
                         .without("clients." + i + ".rate")
+                        .without("clients." + i + ".from")
+                        .without("clients." + i + ".until")
                         .without("clients." + i + ".think");
             }
             Candidate scripted = new Candidate(frame, steps);

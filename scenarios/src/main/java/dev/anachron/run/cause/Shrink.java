@@ -7,6 +7,7 @@ import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Narrator;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
+import dev.anachron.load.SingleClients;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Scenario;
@@ -84,8 +85,9 @@ public final class Shrink {
                 .filter(node -> !setup.cluster().shards().routers().contains(node))
                 .map(NodeId::name)
                 .collect(Collectors.joining(", ", "[", "]"));
-        Candidate first =
-                new Candidate(draft.without("script").with("cluster.nodes", nodes), setup.script());
+        Candidate first = new Candidate(
+                SingleClients.of(draft, setup).without("script").with("cluster.nodes", nodes),
+                setup.script());
         Trying trying = new Trying(first, test, budget, watcher);
         new Shrinking(trying).run();
         return new Shrunk(trying.smallest().yaml(), trying.runs(), !trying.over());

@@ -73,11 +73,11 @@ final class Shrinking {
 
     /** Shortens the run. If the promise breaks often, it breaks early, too. */
     private void shorten() {
-        long whole = setup().durationNanos();
+        long whole = Candidate.endNanos(setup());
         List<Candidate> shorter = LongStream.of(16, 8, 4, 3, 2)
                 .map(part -> Math.max(MILLI, whole / part / MILLI * MILLI))
-                .mapToObj(nanos ->
-                        smallest().with(frame -> frame.with("duration", Draft.duration(nanos))))
+                .mapToObj(
+                        nanos -> smallest().with(frame -> Candidate.ending(frame, setup(), nanos)))
                 .toList();
         if (trying.first(shorter) > 0) {
             shorten();
@@ -186,8 +186,8 @@ final class Shrinking {
             for (int i = 0; i < whole.steps().size() && whole.steps().size() > 1; i++) {
                 List<ScriptStep> fewer = new ArrayList<>(whole.steps());
                 fewer.remove(i);
-                long end = setup().durationNanos() + gap * fewer.size();
-                others.add(whole.with(frame -> frame.with("duration", Draft.duration(end)))
+                long end = Candidate.endNanos(setup()) + gap * fewer.size();
+                others.add(whole.with(frame -> Candidate.ending(frame, setup(), end))
                         .with(inTurn(fewer, gap)));
             }
         }

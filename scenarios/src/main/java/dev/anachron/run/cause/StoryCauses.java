@@ -5,6 +5,7 @@ import dev.anachron.explain.Causes;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.cause.Counterfactual.Answer;
+import dev.anachron.spi.Protocol;
 
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -29,7 +30,12 @@ public final class StoryCauses {
         Disturbed disturbed = Disturbed.of(judged);
         Run run = judged.run();
         long runs = Math.min(RUNS_AT_MOST, EVENTS_AT_MOST / Math.max(1, run.events()));
-        if (told.isEmpty() || disturbed.size() > DISTURBANCES_AT_MOST || disturbed.size() >= runs) {
+        boolean repeats = judged.variant().setup().cluster().protocol().repeatability()
+                != Protocol.Repeatability.NONE;
+        if (!repeats
+                || told.isEmpty()
+                || disturbed.size() > DISTURBANCES_AT_MOST
+                || disturbed.size() >= runs) {
             return judged;
         }
         List<Counterfactual> questions = told.stream()

@@ -112,7 +112,7 @@ final class Demands {
     }
 
     private static List<String> usual(Cluster cluster) {
-        return cluster.protocol().transactions() ? List.of("durability", "serializable") : USUAL;
+        return cluster.transactions() ? List.of("durability", "serializable") : USUAL;
     }
 
     /** The longest of many samples of each latency of the network. */

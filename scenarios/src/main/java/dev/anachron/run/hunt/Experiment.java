@@ -8,6 +8,7 @@ import dev.anachron.load.yaml.Tree;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -44,7 +45,12 @@ record Experiment(Stage stage, long seed, List<Strike> faults, long endNanos) {
                         "duration",
                         FaultSampler.TREES.of(Draft.duration(
                                 endNanos + 3 * subject.quietNanos() + SimTime.seconds(3))));
-        if (stage.finalReads()) {
+        long lastNanos = faults.stream().mapToLong(Strike::atNanos).reduce(endNanos, Math::max);
+        Optional<Draft> asWritten =
+                subject.withFinalReads(draft, lastNanos + subject.longestTimeoutNanos());
+        if (asWritten.isPresent()) {
+            draft = asWritten.get();
+        } else if (stage.finalReads()) {
             Set<String> keys = subject.calibration.commands().stream()
                     .map(Command::key)
                     .distinct()

@@ -43,6 +43,7 @@ final class Load {
         Draft draft = written;
         for (int i = 1; i <= written.size("clients"); i++) {
             String client = "clients." + i;
+            draft = draft.without(client + ".from").without(client + ".until");
             for (String workload : WORKLOADS) {
                 if (draft.at(client + ".workload") == null) {
                     draft = ifValid(draft.with(client + ".workload", TREES.of(workload)), draft);
@@ -100,12 +101,6 @@ final class Load {
         return client.value("name") instanceof Tree.Scalar name ? String.valueOf(name.text()) : "";
     }
 
-    static boolean hasSession(ClientPlan client) {
-        WorkloadKind kind = client.workload();
-        return kind != null
-                && kind.factory().apply(client.workloadSettings(), 1).needsSessions();
-    }
-
     /** The scenario with clients that are as quick as the time scales. */
     static Draft drawn(
             Draft frame, Setup calm, Subject subject, TimeScales scales, RandomStream random) {
@@ -122,12 +117,12 @@ final class Load {
         String reads = random.pick(List.of("20%", "50%", "50%", "80%"));
         boolean oneKey = random.chance(0.7)
                 && !calm.cluster().shards().divided()
-                && !calm.cluster().protocol().transactions();
+                && !calm.cluster().transactions();
         List<Tree> clients = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Tree.Mapping client = client(frame, i + 1);
             ClientPlan plan = calm.clients().get(i);
-            if (plan.workload() != null && !hasSession(plan)) {
+            if (plan.workload() != null && !plan.hasSession()) {
                 // One that gives up soon piles operations up at a node that cannot commit them.
                 boolean impatient = i > 0 && random.chance(0.15);
                 long hastyNanos = Times.rounded(8 * scales.latencyNanos());

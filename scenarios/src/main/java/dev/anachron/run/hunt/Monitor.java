@@ -64,7 +64,11 @@ final class Monitor implements Observer {
                         setup.script().stream()
                                 .mapToLong(
                                         step -> step.atNanos() + 2 * subject.longestTimeoutNanos()))
-                .reduce(subject.longestTimeoutNanos(), Math::max);
+                .reduce(
+                        setup.endsWithReads()
+                                ? setup.durationNanos()
+                                : subject.longestTimeoutNanos(),
+                        Math::max);
         if (!Collections.disjoint(promises, Guard.PROMISES)) {
             shards.all().forEach(shard -> guards.put(shard.name(), new Guard(promises)));
         }

@@ -65,7 +65,7 @@ record Oracle(Subject subject) {
                 subject,
                 setup,
                 promises,
-                mustRecover(setup) ? subject.demanded() : List.of(),
+                mustRecover(setup) && !setup.endsWithReads() ? subject.demanded() : List.of(),
                 coverage);
         try {
             return judged(

@@ -102,13 +102,7 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
     }
 
     private static Setup withoutFaults(Setup setup) {
-        return new Setup(
-                setup.durationNanos(),
-                setup.cluster(),
-                setup.network(),
-                setup.clients(),
-                setup.script(),
-                List.of());
+        return setup.with(List.of());
     }
 
     /** A smaller scenario keeps the protocol's settings, gets no other kind of fault, and leaves no other node broken. */

@@ -14,7 +14,9 @@ import dev.anachron.fault.membership.Transfer;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Nearest;
+import dev.anachron.load.SingleClients;
 import dev.anachron.load.section.ClusterReader;
+import dev.anachron.load.section.FinalReadsReader;
 import dev.anachron.load.section.ScenarioReader;
 import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Tree;
@@ -26,16 +28,17 @@ import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
-
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The scenario that is hunted in, without its faults, and what a calm run of it has shown. It is immutable. */
 final class Subject {
@@ -44,6 +47,7 @@ final class Subject {
     private static final List<String> REPLACED = List.of(
             "faults",
             "nemesis",
+            FinalReadsReader.KEY,
             "script",
             "expect",
             "published",
@@ -59,6 +63,9 @@ final class Subject {
     private static final List<Integer> SIZES = List.of(3, 4, 5);
 
     private static final int QUIET_TIMEOUTS = 30;
+
+    /** The scenario's own end, whose wait and time for the reads stay; null if it has no final reads. */
+    private final @Nullable Setup withFinalReads;
 
     final Scope scope;
     final Draft draft;
@@ -95,7 +102,9 @@ final class Subject {
     Subject(Draft written, Scope scope) {
         this.scope = scope;
         List<Expectation> expected = expectations(written);
-        Draft bare = written;
+        Setup whole = read(written);
+        this.withFinalReads = whole.endsWithReads() ? whole : null;
+        Draft bare = SingleClients.of(written, whole);
         for (String key : REPLACED) {
             bare = bare.without(key);
         }
@@ -170,6 +179,24 @@ final class Subject {
                 .toList();
     }
 
+    /** The experiment with the scenario's final reads after a healing at this moment; empty if the scenario has none. */
+    Optional<Draft> withFinalReads(Draft experiment, long healNanos) {
+        return Optional.ofNullable(withFinalReads)
+                .map(setup -> experiment
+                        .with(
+                                "duration",
+                                Draft.duration(healNanos
+                                        + setup.durationNanos()
+                                        - setup.finalReads().healNanos()))
+                        .with(
+                                FinalReadsReader.KEY,
+                                FaultSampler.TREES.map(
+                                        "heal",
+                                        Draft.duration(healNanos),
+                                        "wait",
+                                        Draft.duration(setup.finalReads().waitNanos()))));
+    }
+
     long longestTimeoutNanos() {
         return timeoutsNanos.get(timeoutsNanos.size() - 1);
     }
@@ -184,7 +211,7 @@ final class Subject {
         if (!scope.judges(Scope.LIVENESS)) {
             return List.of();
         }
-        return calm.clients().stream().anyMatch(Load::hasSession)
+        return calm.clients().stream().anyMatch(Setup.ClientPlan::hasSession)
                 ? calibration.servedLate()
                 : calibration.commands();
     }

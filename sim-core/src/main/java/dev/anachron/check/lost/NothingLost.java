@@ -23,6 +23,9 @@ public final class NothingLost implements Checker {
     public static final String NAME = "nothing-lost";
     public static final String PROMISE = "Whatever was acknowledged is there in the end.";
 
+    /** For a run, which knows its final reads. */
+    public static final NothingLost BY_FINAL_READS = new NothingLost(FinalValues::judge);
+
     private static final int NAMED = 5;
 
     private final Function<History, Verdict> judge;
@@ -69,6 +72,12 @@ public final class NothingLost implements Checker {
     @Override
     public String promise() {
         return PROMISE;
+    }
+
+    /** A run is judged by it only on request, since its sets and counters may promise more. */
+    @Override
+    public boolean concerns(History history) {
+        return false;
     }
 
     @Override

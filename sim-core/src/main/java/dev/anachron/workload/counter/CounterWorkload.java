@@ -10,7 +10,7 @@ import dev.anachron.workload.WorkloadKind;
 
 import java.util.List;
 
-/** A counter that only increases by one. So a smaller value than before is an old one. */
+/** A counter that by default only increases by one. Then a smaller value than before is an old one. */
 public final class CounterWorkload implements Workload {
     public static final WorkloadKind KIND = new WorkloadKind(
             "counter",
@@ -18,6 +18,13 @@ public final class CounterWorkload implements Workload {
             List.of(
                     Setting.share("reads", "50%", "The share of reads; the rest add one."),
                     Setting.flag("sums", "true", "Whether an addition is answered with the sum.")
+                            .needing(Requirement.notAll("reads")),
+                    Setting.choice(
+                                    "deltas",
+                                    "1",
+                                    List.of("1", "0..4", "-5..4"),
+                                    "What is added: always 1, or a random number as in Maelstrom's"
+                                            + " g-counter and pn-counter.")
                             .needing(Requirement.notAll("reads")),
                     UNTIL),
             false,
@@ -28,17 +35,29 @@ public final class CounterWorkload implements Workload {
 
     private final double readShare;
     private final boolean sums;
+    private final String deltas;
     private final long untilNanos;
 
     private CounterWorkload(Settings settings) {
         this.readShare = settings.share("reads");
         this.sums = !settings.has("sums") || settings.flag("sums");
+        this.deltas = settings.has("deltas") ? settings.choice("deltas") : "1";
         this.untilNanos = Workload.until(settings);
     }
 
     @Override
     public Command next(RandomStream random) {
-        return random.chance(readShare) ? new Command.Read(KEY) : new Command.Add(KEY, 1, sums);
+        return random.chance(readShare)
+                ? new Command.Read(KEY)
+                : new Command.Add(KEY, delta(random), sums);
+    }
+
+    private long delta(RandomStream random) {
+        return switch (deltas) {
+            case "0..4" -> random.between(0, 4);
+            case "-5..4" -> random.between(-5, 4);
+            default -> 1;
+        };
     }
 
     @Override

@@ -2,14 +2,20 @@ package dev.anachron.workload.register;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
+import dev.anachron.base.Value;
 import dev.anachron.base.Zipf;
 import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.workload.Answer;
+import dev.anachron.workload.Step;
 import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +32,12 @@ public final class RegisterWorkload implements Workload {
                             "keys", "1", "How many registers there are: x, y, z, then k4, k5, …"),
                     Setting.share("reads", "50%", "The share of reads; the rest are writes."),
                     Setting.share("deletes", "0%", "The share of the writes that delete instead.")
+                            .needing(Requirement.notAll("reads")),
+                    Setting.share(
+                                    "cas",
+                                    "0%",
+                                    "The share of the writes that compare and set instead. They"
+                                            + " expect the value that the client saw last.")
                             .needing(Requirement.notAll("reads")),
                     Setting.decimal(
                                     "skew",
@@ -57,6 +69,8 @@ public final class RegisterWorkload implements Workload {
 
     private final double readShare;
     private final double deleteShare;
+    private final double casShare;
+    private final Map<String, Value> seen = new LinkedHashMap<>();
     private final int client;
     private final boolean counted;
     private final long untilNanos;
@@ -69,6 +83,7 @@ public final class RegisterWorkload implements Workload {
         this.popularity = skew == 0 ? null : new Zipf(keys, skew);
         this.readShare = settings.share("reads");
         this.deleteShare = settings.share("deletes");
+        this.casShare = settings.has("cas") ? settings.share("cas") : 0;
         this.client = client;
         this.counted = settings.has("values") && settings.choice("values").equals("counted");
         this.untilNanos = Workload.until(settings);
@@ -85,7 +100,28 @@ public final class RegisterWorkload implements Workload {
             return new Command.Delete(key);
         }
         written++;
-        return new Command.Write(key, counted ? values.nextNumber() : unique());
+        Value value = Value.of(counted ? values.nextNumber() : unique());
+        return casShare > 0 && random.chance(casShare)
+                ? new Command.CompareAndSet(key, seen.getOrDefault(key, Value.of(0)), value)
+                : new Command.Write(key, value);
+    }
+
+    @Override
+    public Step after(Answer answer) {
+        if (casShare > 0 && answer.ok()) {
+            Command command = answer.command();
+            Value before = seen.getOrDefault(command.key(), Value.NIL);
+            if ((command.readsOnly() ? answer.value() : command.appliedTo(before))
+                    instanceof Value.Int now) {
+                seen.put(command.key(), now);
+            }
+        }
+        return Step.REST;
+    }
+
+    @Override
+    public boolean conditional() {
+        return casShare > 0;
     }
 
     @Override
@@ -119,8 +155,13 @@ public final class RegisterWorkload implements Workload {
 
     @Override
     public List<Class<? extends Command>> changes() {
-        return deleteShare > 0
-                ? List.of(Command.Write.class, Command.Delete.class)
-                : List.of(Command.Write.class);
+        List<Class<? extends Command>> kinds = new ArrayList<>(List.of(Command.Write.class));
+        if (deleteShare > 0) {
+            kinds.add(Command.Delete.class);
+        }
+        if (casShare > 0) {
+            kinds.add(Command.CompareAndSet.class);
+        }
+        return kinds;
     }
 }

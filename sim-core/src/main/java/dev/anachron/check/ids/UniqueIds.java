@@ -1,0 +1,53 @@
+package dev.anachron.check.ids;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.check.Checker;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** No id is given twice, as in Jepsen's checker {@code unique-ids}. */
+public final class UniqueIds implements Checker {
+    @Override
+    public String name() {
+        return "unique-ids";
+    }
+
+    @Override
+    public String promise() {
+        return "No two operations get the same id.";
+    }
+
+    @Override
+    public boolean concerns(History history) {
+        return history.operations().stream()
+                .anyMatch(one -> one.command() instanceof Command.Generate);
+    }
+
+    @Override
+    public Verdict check(Dossier part) {
+        Map<List<Object>, Operation> given = new LinkedHashMap<>();
+        for (Operation operation : part.history().operations()) {
+            if (operation.ok() && operation.command() instanceof Command.Generate) {
+                Operation first = given.putIfAbsent(
+                        List.of(operation.command(), operation.value()), operation);
+                if (first != null) {
+                    return Verdict.invalid(
+                            "The id " + Value.brief(operation.value()) + " was given twice, by "
+                                    + first.servedBy() + " and by " + operation.servedBy() + ".",
+                            List.of(Evidence.of(first), Evidence.of(operation)));
+                }
+            }
+        }
+        return given.size() < 2
+                ? Verdict.untested("Fewer than two ids were generated.")
+                : Verdict.validFor(given.size(), "id", "was given once.");
+    }
+}

@@ -1,0 +1,212 @@
+package dev.anachron.check.kafka;
+
+import dev.anachron.base.LogRequest;
+import dev.anachron.base.LogRequest.Entry;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds the anomalies of jepsen.tests.kafka that need no transactions, under their names there. Offsets may be sparse, and a poll
+ * may be old. Committed offsets are not judged.
+ */
+final class LogAnomalies {
+    private final History history;
+    private final List<Operation> polls = new ArrayList<>();
+    private final List<Known> sent = new ArrayList<>();
+    private final List<Known> polled = new ArrayList<>();
+    private final Map<Message, List<Operation>> sends = new LinkedHashMap<>();
+    private final Map<String, NavigableMap<Long, Known>> logs = new TreeMap<>();
+
+    /** An entry, with the operation whose answer has it. */
+    private record Known(Entry entry, Operation by) {
+        Message message() {
+            return new Message(entry.key(), entry.message());
+        }
+
+        String text() {
+            return entry.message().text() + " at offset " + entry.offset() + " of " + entry.key();
+        }
+    }
+
+    private record Message(String key, Value value) {}
+
+    /** One client's view of one log. */
+    private record View(NodeId client, String key) {}
+
+    LogAnomalies(History history) {
+        this.history = history;
+        for (Operation operation : history.operations()) {
+            if (operation.command() instanceof LogRequest.Send send) {
+                sends.computeIfAbsent(
+                                new Message(send.key(), send.message()),
+                                unused -> new ArrayList<>())
+                        .add(operation);
+                if (operation.ok() && operation.value() instanceof Value.Int offset) {
+                    sent.add(new Known(
+                            new Entry(send.key(), offset.number(), send.message()), operation));
+                }
+            } else if (operation.ok() && operation.command() instanceof LogRequest.Poll) {
+                polls.add(operation);
+                Entry.of(operation.value())
+                        .forEach(entry -> polled.add(new Known(entry, operation)));
+            }
+        }
+    }
+
+    Verdict verdict() {
+        return offsets()
+                .or(this::unsent)
+                .or(this::orderOfSends)
+                .or(this::orderOfPolls)
+                .or(this::unseen)
+                .orElseGet(() -> polled.isEmpty()
+                        ? Verdict.untested("No poll returned a message.")
+                        : Verdict.validFor(
+                                sent.size(),
+                                "acknowledged message",
+                                "has one offset, and no poll skipped one or went back."));
+    }
+
+    private Optional<Verdict> offsets() {
+        Map<Message, Known> places = new LinkedHashMap<>();
+        for (Known known : Stream.concat(sent.stream(), polled.stream()).toList()) {
+            Known holder = log(known.entry.key()).putIfAbsent(known.entry.offset(), known);
+            if (holder != null && !holder.entry.equals(known.entry)) {
+                return anomaly(
+                        "Inconsistent offsets: " + holder.by.client() + " was told of "
+                                + holder.text() + ", and " + known.by.client() + " of "
+                                + known.entry.message().text() + " there.",
+                        holder.by,
+                        known.by);
+            }
+            Known first = places.putIfAbsent(known.message(), known);
+            if (first != null
+                    && !first.entry.equals(known.entry)
+                    && sendsOf(known).size() < 2) {
+                return anomaly(
+                        "Duplicate: " + first.text() + " was sent once, and is at offset "
+                                + known.entry.offset() + ", too.",
+                        first.by,
+                        known.by);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Verdict> unsent() {
+        for (Known known : polled) {
+            List<Operation> attempts = sendsOf(known);
+            if (attempts.isEmpty()) {
+                return anomaly(
+                        "A poll returned " + known.text() + ", which no client sent there.",
+                        known.by);
+            } else if (attempts.stream().allMatch(send -> send.outcome() == Outcome.FAIL)) {
+                return anomaly(
+                        "Aborted read (G1a): a poll returned " + known.text()
+                                + ", whose send had failed.",
+                        attempts.get(0),
+                        known.by);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Verdict> orderOfSends() {
+        Map<View, Known> last = new LinkedHashMap<>();
+        for (Known known : sent) {
+            Known before = last.put(new View(known.by.client(), known.entry.key()), known);
+            if (before != null && before.entry.offset() > known.entry.offset()) {
+                return anomaly(
+                        "Nonmonotonic send: " + known.by.client() + " sent " + before.text()
+                                + ", and later got offset " + known.entry.offset() + ".",
+                        before.by,
+                        known.by);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A poll may begin before its offset, unless it goes on where the client's last one ended. */
+    private Optional<Verdict> orderOfPolls() {
+        Map<View, Known> last = new LinkedHashMap<>();
+        for (Operation poll : polls) {
+            Map<String, Long> asked = ((LogRequest.Poll) poll.command()).offsets();
+            for (Entry entry : Entry.of(poll.value())) {
+                Known before =
+                        last.put(new View(poll.client(), entry.key()), new Known(entry, poll));
+                long from = asked.getOrDefault(entry.key(), entry.offset());
+                if (before != null
+                        && (before.by.id() == poll.id() || before.entry.offset() + 1 == from)) {
+                    from = before.entry.offset() + 1;
+                    if (entry.offset() < from) {
+                        return anomaly(
+                                "Nonmonotonic poll: " + poll.client() + " got offset "
+                                        + entry.offset() + " of " + entry.key() + " after offset "
+                                        + before.entry.offset() + ".",
+                                before.by,
+                                poll);
+                    }
+                }
+                Map.Entry<Long, Known> next = log(entry.key()).ceilingEntry(from);
+                if (next != null && next.getKey() < entry.offset()) {
+                    return anomaly(
+                            "Skip: " + poll.client() + " polled offset " + entry.offset()
+                                    + " without " + next.getValue().text() + ".",
+                            next.getValue().by,
+                            poll);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Only the final polls must show a message that no earlier poll did. */
+    private Optional<Verdict> unseen() {
+        Set<Entry> seen = new LinkedHashSet<>();
+        polled.forEach(known -> seen.add(known.entry));
+        Map<String, Operation> ends = new TreeMap<>();
+        polls.stream()
+                .filter(poll -> history.isFinal(poll) && Value.isEmpty(poll.value()))
+                .forEach(poll -> ends.put(poll.command().key(), poll));
+        for (Known known : sent) {
+            Operation end = ends.get(known.entry.key());
+            if (end != null && known.by.precedes(end) && !seen.contains(known.entry)) {
+                return anomaly(
+                        "Lost write: " + known.text()
+                                + " was acknowledged, and no poll returned it, not even the final ones.",
+                        known.by,
+                        end);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private NavigableMap<Long, Known> log(String key) {
+        return logs.computeIfAbsent(key, unused -> new TreeMap<>());
+    }
+
+    private List<Operation> sendsOf(Known known) {
+        return sends.getOrDefault(known.message(), List.of());
+    }
+
+    private static Optional<Verdict> anomaly(String reason, Operation... proof) {
+        return Optional.of(Verdict.invalid(
+                reason, Stream.of(proof).distinct().map(Evidence::of).toList()));
+    }
+}

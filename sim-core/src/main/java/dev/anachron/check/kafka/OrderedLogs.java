@@ -1,0 +1,30 @@
+package dev.anachron.check.kafka;
+
+import dev.anachron.base.LogRequest;
+import dev.anachron.check.Checker;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.history.History;
+
+/** The promise of Maelstrom's workload {@code kafka}; {@link LogAnomalies} has its rules. */
+public final class OrderedLogs implements Checker {
+    @Override
+    public String name() {
+        return "ordered-logs";
+    }
+
+    @Override
+    public String promise() {
+        return "Each message of a log has one offset, polls return the messages in this order without a gap, and none is lost.";
+    }
+
+    @Override
+    public boolean concerns(History history) {
+        return history.operations().stream().anyMatch(one -> one.command() instanceof LogRequest);
+    }
+
+    @Override
+    public Verdict check(Dossier part) {
+        return new LogAnomalies(part.history()).verdict();
+    }
+}

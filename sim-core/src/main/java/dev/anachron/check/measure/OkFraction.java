@@ -1,0 +1,64 @@
+package dev.anachron.check.measure;
+
+import dev.anachron.base.LogRequest;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Measure;
+import dev.anachron.history.Operation;
+
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The share of operations that succeeded, which is Maelstrom's availability (its checker.clj).
+ *
+ * @param ofWorstKind whether it is that of the kind of operation that succeeded least, as Jepsen's checker {@code stats} needs it
+ */
+public record OkFraction(boolean ofWorstKind) implements Measure {
+    @Override
+    public String name() {
+        return ofWorstKind ? "ok-fraction.min" : "ok-fraction";
+    }
+
+    @Override
+    public String summary() {
+        return ofWorstKind
+                ? "The least ok-fraction of any kind of operation, such as reads; 0 if one kind never succeeded."
+                : "The share of the invoked operations, between 0 and 1, that ended well.";
+    }
+
+    @Override
+    public String unit() {
+        return "";
+    }
+
+    @Override
+    public double most() {
+        return 1;
+    }
+
+    @Override
+    public boolean moreIsBetter() {
+        return true;
+    }
+
+    @Override
+    public double measure(Dossier run) {
+        return counted(run).stream()
+                .collect(Collectors.groupingBy(
+                        one -> ofWorstKind ? one.command().function() : "",
+                        TreeMap::new,
+                        Collectors.averagingInt(one -> one.ok() ? 1 : 0)))
+                .values()
+                .stream()
+                .min(Double::compare)
+                .orElse(Double.NaN);
+    }
+
+    /** For Maelstrom, the commit after a poll is a part of that operation. */
+    static List<Operation> counted(Dossier run) {
+        return run.history().operations().stream()
+                .filter(one -> !(one.command() instanceof LogRequest.CommitOffsets))
+                .toList();
+    }
+}

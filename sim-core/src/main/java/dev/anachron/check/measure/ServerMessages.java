@@ -1,0 +1,47 @@
+package dev.anachron.check.measure;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Measure;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Maelstrom's {@code msgs-per-op} of servers (its net/checker.clj). Its runs end with their last operation. */
+public final class ServerMessages implements Measure {
+    @Override
+    public String name() {
+        return "server-messages-per-operation";
+    }
+
+    @Override
+    public String summary() {
+        return "How many messages nodes and services sent to each other until the last operation ended, for each invoked operation.";
+    }
+
+    @Override
+    public String unit() {
+        return "";
+    }
+
+    @Override
+    public double measure(Dossier run) {
+        List<Operation> operations = OkFraction.counted(run);
+        if (operations.isEmpty()) {
+            return Double.NaN;
+        }
+        Set<NodeId> clients = new TreeSet<>();
+        run.history().operations().forEach(one -> clients.add(one.client()));
+        long endNanos =
+                operations.stream().mapToLong(Operation::returnedNanos).max().orElseThrow();
+        long sent = run.trace()
+                .of(Sent.class)
+                .takeWhile(one -> one.atNanos() <= endNanos)
+                .filter(one -> !clients.contains(one.from()) && !clients.contains(one.to()))
+                .count();
+        return (sent + run.trace().aftermath().localMessages()) / (double) operations.size();
+    }
+}

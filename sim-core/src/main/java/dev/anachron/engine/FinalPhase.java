@@ -1,0 +1,107 @@
+package dev.anachron.engine;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.LogRequest;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
+import dev.anachron.base.Statement;
+import dev.anachron.client.Client;
+import dev.anachron.client.ClientSettings;
+import dev.anachron.scenario.Setup;
+import dev.anachron.trace.TraceEvent;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Heals all faults, and after the wait lets clients read each changed object at each node. */
+final class FinalPhase {
+    private final Kernel kernel;
+    private final HistoryRecorder history;
+    private final Setup setup;
+
+    private final Event heal = new Event() {
+        @Override
+        void happen(@Nullable Object what, long word) {
+            kernel.heal();
+        }
+
+        @Override
+        String text(@Nullable Object what, long word) {
+            return "all faults end";
+        }
+    };
+
+    private final Event read = new Event() {
+        @Override
+        void happen(@Nullable Object what, long word) {
+            readEverywhere();
+        }
+
+        @Override
+        String text(@Nullable Object what, long word) {
+            return "the final reads begin";
+        }
+    };
+
+    FinalPhase(Kernel kernel, HistoryRecorder history) {
+        this.kernel = kernel;
+        this.history = history;
+        this.setup = kernel.setup();
+    }
+
+    void plan() {
+        kernel.loop().at(setup.finalReads().healNanos(), heal, null, 0);
+        kernel.loop().at(setup.finalReads().atNanos(), read, null, 0);
+    }
+
+    private void readEverywhere() {
+        List<Command> reads =
+                history.commands().flatMap(FinalPhase::readsOf).distinct().toList();
+        Shards shards = setup.cluster().shards();
+        List<ClientSettings> clients = setup.clients().stream()
+                .filter(plan -> !plan.hasSession())
+                .map(Setup.ClientPlan::settings)
+                .toList();
+        Map<NodeId, Integer> asked = new TreeMap<>();
+        int number = setup.script().size();
+        kernel.recorder().causedBy(TraceEvent.NO_INPUT);
+        for (NodeId node : setup.cluster().nodes()) {
+            // The client with the least to do, since each has one operation at a time.
+            NodeId reader = clients.stream()
+                    .filter(client -> client.sees().contains(node))
+                    .map(ClientSettings::id)
+                    .min(Comparator.comparing(id -> asked.getOrDefault(id, 0)))
+                    .orElse(null);
+            if (reader == null) {
+                continue;
+            }
+            asked.merge(reader, 1, Integer::sum);
+            for (Command command : reads) {
+                if (shards.routers().contains(node)
+                        || shards.of(command.key()).nodes().contains(node)) {
+                    kernel.process(reader)
+                            .arm(new Client.FinalRead(number++, command, node), kernel.nowNanos());
+                }
+            }
+        }
+    }
+
+    /** The reads of the objects that a command changes. */
+    private static Stream<Command> readsOf(Command command) {
+        if (command instanceof Command.Transaction transaction) {
+            return transaction.statements().stream()
+                    .filter(Statement::writes)
+                    .map(write ->
+                            new Command.Transaction(List.of(new Statement.Read(write.target()))));
+        } else if (command instanceof LogRequest.Send) {
+            return Stream.of(new LogRequest.Poll(new TreeMap<>(Map.of(command.key(), 0L))));
+        }
+        boolean keepsValue = !command.readsOnly()
+                && !command.locks()
+                && !(command instanceof LogRequest || command instanceof Command.Generate);
+        return keepsValue ? Stream.of(new Command.Read(command.key())) : Stream.empty();
+    }
+}

@@ -1,0 +1,5 @@
+/** Requests for unique ids. */
+@NullMarked
+package dev.anachron.workload.ids;
+
+import org.jspecify.annotations.NullMarked;
