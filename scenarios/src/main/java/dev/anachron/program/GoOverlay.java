@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 /** The changes to Go's runtime that put a program into virtual time, derived from the sources of the user's own Go. */
 final class GoOverlay {
     private static final String NETPOLL = "runtime/netpoll_epoll.go";
+    private static final String SYSCALLS = "syscall/syscall_unix.go";
 
     /** Go has moved this package twice. */
     private static final Pattern SYSCALL_PACKAGE = Pattern.compile("\"([\\w/]*syscall[\\w/]*)\"");
@@ -49,6 +50,18 @@ final class GoOverlay {
                     "if procresize(min(procs, 1)) != nil {"),
             new Change(
                     NETPOLL, "var waitms int32", "delay = anachronWait(delay); var waitms int32"),
+            new Change(
+                    SYSCALLS,
+                    "n, err = read(fd, p)",
+                    "n, err = read(fd, p); anachronCountRead(fd, n)"),
+            Change.first(
+                    SYSCALLS,
+                    "func Write(fd int, p []byte) (n int, err error) {",
+                    "if anachronBuffer(fd, p) { return len(p), nil }"),
+            Change.first(
+                    "syscall/exec_unix.go",
+                    "func forkExec(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) {",
+                    "anachronCloseMailbox()"),
             Change.first(
                     "internal/syscall/unix/getrandom.go",
                     "func GetRandom(p []byte, flags GetRandomFlag) (n int, err error) {",
@@ -80,6 +93,13 @@ final class GoOverlay {
                 "internal/syscall/unix/getrandom.go",
                 "\n//go:linkname anachronRandom runtime.rand\nfunc anachronRandom() uint64\n",
                 String::concat);
+        files.merge(SYSCALLS, """
+
+                func anachronCountRead(fd, n int)
+                //go:noescape
+                func anachronBuffer(fd int, p []byte) bool
+                func anachronCloseMailbox()
+                """, String::concat);
         Matcher syscalls = SYSCALL_PACKAGE.matcher(read(NETPOLL));
         if (!syscalls.find()) {
             throw unknown(NETPOLL);

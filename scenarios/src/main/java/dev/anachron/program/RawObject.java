@@ -113,7 +113,12 @@ record RawObject(Map<String, String> values) implements JsonValue {
 
     /** The content of a JSON string; null if this is not a string. */
     static @Nullable String string(@Nullable String raw) {
-        return raw == null || !raw.startsWith("\"") ? null : JsonTree.of(raw).stringValue();
+        if (raw == null || !raw.startsWith("\"")) {
+            return null;
+        }
+        return raw.indexOf('\\') < 0
+                ? raw.substring(1, raw.length() - 1)
+                : JsonTree.of(raw).stringValue();
     }
 
     @Nullable

@@ -5,12 +5,10 @@ import dev.anachron.guest.MisbehavedProgramException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -18,7 +16,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The process of one node. */
@@ -43,9 +40,6 @@ final class RunningProgram implements Guest {
     /** In a whole run, since the file is kept until its end. */
     private static final long ERRORS_AT_MOST = 1L << 30;
 
-    private static final int ERRORS_AT_ONCE = 1 << 20;
-    private static final int LAST_WORDS = 5;
-    private static final int LAST_BYTES = 4096;
     private static final long PAUSE_NANOS = 50_000;
     private static final long START_PAUSE_NANOS = 200_000;
     private static final long START_LOOK_NANOS = 2_000_000;
@@ -64,18 +58,17 @@ final class RunningProgram implements Guest {
     private final Process process;
     private final OutputStream input;
     private final InputStream output;
-    private final Path errors;
+    private final StandardError errors;
     private final Duration patience;
     private final @Nullable Threads threads;
     private final @Nullable VirtualClock clock;
+    private final @Nullable GoMailbox mailbox;
+    private final LineBuffer unread = new LineBuffer();
     private final String name;
     private final ScheduledFuture<?> watch;
     private volatile long tellsSince;
     private volatile boolean deaf;
     private boolean hasSpoken;
-    private byte[] read = new byte[1 << 16];
-    private int length;
-    private long errorsRead;
 
     /**
      * Starts the process.
@@ -91,14 +84,15 @@ final class RunningProgram implements Guest {
             Duration patience,
             @Nullable VirtualClock clock,
             Map<String, String> environment) {
-        this.errors = errors;
         this.clock = clock;
+        this.mailbox = clock == null ? null : clock.mailbox();
         this.patience = patience;
         this.name = environment.getOrDefault(OrphanProcesses.MARK, "");
         ProcessBuilder builder = new ProcessBuilder(program.command());
         builder.redirectError(errors.toFile());
         builder.environment().putAll(environment);
         try {
+            this.errors = new StandardError(errors, mailbox);
             this.process = builder.start();
             this.input = process.getOutputStream();
             this.output = process.getInputStream();
@@ -135,10 +129,13 @@ final class RunningProgram implements Guest {
 
     @Override
     public void tell(String line) {
+        byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
+        if (mailbox != null) {
+            mailbox.sent(bytes.length);
+        }
         try {
             tellsSince = System.nanoTime() | 1; // 0 means that it does not
-            input.write(line.getBytes(StandardCharsets.UTF_8));
-            input.write('\n');
+            input.write(bytes);
             input.flush();
             tellsSince = 0;
         } catch (IOException e) {
@@ -150,6 +147,10 @@ final class RunningProgram implements Guest {
     public List<String> untilQuiet() {
         if (!hasSpoken && !speaks()) {
             return List.of();
+        }
+        if (mailbox != null && mailbox.becomesIdle()) {
+            readMore();
+            return lines();
         }
         long since = System.nanoTime();
         int looks = 0;
@@ -170,12 +171,12 @@ final class RunningProgram implements Guest {
             }
             if (System.nanoTime() - since > patience.toNanos()) {
                 throw new MisbehavedProgramException("the program hangs: it still works after "
-                        + patience.toSeconds() + " s" + lastWords());
+                        + patience.toSeconds() + " s" + errors.lastWords());
             }
             if (++looks > LOOKS_WITHOUT_PAUSE) {
-                if (errors.toFile().length() > ERRORS_AT_MOST) {
+                if (errors.fileBytes() > ERRORS_AT_MOST) {
                     throw new MisbehavedProgramException("the program floods: it wrote more than "
-                            + (ERRORS_AT_MOST >> 20) + " MB to its standard error" + lastWords());
+                            + (ERRORS_AT_MOST >> 20) + " MB to its standard error" + errors.lastWords());
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
@@ -188,8 +189,14 @@ final class RunningProgram implements Guest {
         long since = System.nanoTime();
         long workedAt = since;
         long lookedAt = since;
-        while (readMore() == 0) {
-            if (!process.isAlive()) {
+        while (true) {
+            // In this order, since it may write just before it ends or waits.
+            boolean alive = process.isAlive();
+            boolean idle = mailbox != null && mailbox.isIdle();
+            if (readMore() > 0 || (mailbox != null && mailbox.hasOutput())) {
+                break;
+            }
+            if (!alive) {
                 throw ended();
             }
             long now = System.nanoTime();
@@ -199,14 +206,14 @@ final class RunningProgram implements Guest {
                     workedAt = now;
                 }
             }
-            if (now - workedAt > SETTLED_NANOS && wakesAtNanos() != Long.MAX_VALUE) {
+            if ((idle || now - workedAt > SETTLED_NANOS) && wakesAtNanos() != Long.MAX_VALUE) {
                 return false;
             }
             if (now - since > longest
                     || now - workedAt > (keepsTime() ? patience.toNanos() : SILENT_NANOS)) {
                 throw new MisbehavedProgramException("the program has not answered 'init', and "
                         + (now - since > longest ? "still works" : "waits for more")
-                        + "; does it flush its output?" + lastWords());
+                        + "; does it flush its output?" + errors.lastWords());
             }
             LockSupport.parkNanos(START_PAUSE_NANOS);
         }
@@ -218,40 +225,20 @@ final class RunningProgram implements Guest {
     }
 
     private boolean isQuiet(long since) {
+        if (mailbox != null && mailbox.isIdle()) {
+            return true;
+        }
         return threads == null ? System.nanoTime() - since > QUIET_NANOS : threads.areAsleep();
     }
 
     @Override
     public List<String> errorLines() {
-        long end = errors.toFile().length();
-        if (end == errorsRead) {
-            return List.of();
-        }
-        try (RandomAccessFile file = new RandomAccessFile(errors.toFile(), "r")) {
-            long begin = Math.max(Math.min(errorsRead, end), end - ERRORS_AT_ONCE);
-            byte[] fresh = new byte[(int) (end - begin)];
-            file.seek(begin);
-            file.readFully(fresh);
-            int whole = wholeLines(fresh, fresh.length);
-            errorsRead = begin + whole;
-            return new String(fresh, 0, whole, StandardCharsets.UTF_8).lines().toList();
-        } catch (IOException e) {
-            return List.of(); // the program has cut the file short
-        }
-    }
-
-    /** The number of bytes up to the last line break. */
-    private static int wholeLines(byte[] bytes, int length) {
-        int end = length;
-        while (end > 0 && bytes[end - 1] != '\n') {
-            end--;
-        }
-        return end;
+        return errors.newLines();
     }
 
     @Override
     public String unfinished() {
-        return length == 0 ? "" : new String(read, 0, length, StandardCharsets.UTF_8);
+        return unread.text();
     }
 
     @Override
@@ -271,69 +258,41 @@ final class RunningProgram implements Guest {
             if (available == 0) {
                 return 0;
             }
-            if (length + available > OUTPUT_AT_MOST) {
+            if (unread.length() + available > OUTPUT_AT_MOST) {
                 throw new MisbehavedProgramException("the program floods: it wrote more than "
                         + (OUTPUT_AT_MOST >> 20) + " MB without a pause");
             }
-            if (length + available > read.length) {
-                read = Arrays.copyOf(read, Math.max(length + available, 2 * read.length));
-            }
-            int count = output.read(read, length, available);
-            length += Math.max(0, count);
-            return Math.max(0, count);
+            return unread.add(output, available);
         } catch (IOException e) {
             throw ended();
         }
     }
 
-    /** All complete lines. An incomplete last line stays for later. */
+    /** All complete lines of a program that waits or has ended. */
     private List<String> lines() {
-        int end = wholeLines(read, length);
-        if (end == 0) {
-            return List.of();
+        if (mailbox != null) {
+            mailbox.moveOutput(unread);
         }
-        String text = new String(read, 0, end, StandardCharsets.UTF_8);
-        System.arraycopy(read, end, read, 0, length - end);
-        length -= end;
-        return text.lines().toList();
+        return unread.takeLines();
     }
 
     /** The error for a closed input or output, usually because the program has ended. */
     private MisbehavedProgramException ended() {
         if (deaf) {
             return new MisbehavedProgramException("the program does not read its input: after "
-                    + patience.toSeconds() + " s there was still no room for more" + lastWords());
+                    + patience.toSeconds() + " s there was still no room for more" + errors.lastWords());
         }
         try {
             if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 return new MisbehavedProgramException(
-                        "the program has closed its standard input or output" + lastWords());
+                        "the program has closed its standard input or output" + errors.lastWords());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new MisbehavedProgramException("the program was given up" + lastWords());
+            return new MisbehavedProgramException("the program was given up" + errors.lastWords());
         }
         return new MisbehavedProgramException(
-                "the program has ended with exit code " + process.exitValue() + lastWords());
-    }
-
-    private String lastWords() {
-        try (RandomAccessFile file = new RandomAccessFile(errors.toFile(), "r")) {
-            file.seek(Math.max(0, file.length() - LAST_BYTES));
-            byte[] end = new byte[LAST_BYTES];
-            int count = Math.max(0, file.read(end));
-            List<String> all =
-                    new String(end, 0, count, StandardCharsets.UTF_8).lines().toList();
-            List<String> last = all.subList(Math.max(0, all.size() - LAST_WORDS), all.size());
-            return last.isEmpty()
-                    ? ""
-                    : "; its standard error ended with"
-                            + last.stream()
-                                    .map(line -> "\n  " + line)
-                                    .collect(Collectors.joining());
-        } catch (IOException e) {
-            return "";
-        }
+                "the program has ended with exit code " + process.exitValue() + errors.lastWords());
     }
 
     /** Ends a program that leaves its input unread, since telling it more would wait without end. */
@@ -367,6 +326,7 @@ final class RunningProgram implements Guest {
         watch.cancel(false);
         kill();
         try {
+            errors.close();
             input.close();
             output.close();
             if (threads != null) {

@@ -25,15 +25,16 @@ final class VirtualClock {
     private static final int STEP = 32;
     private static final int FIRST_SLOT = 40;
     private static final int SLOT_BYTES = 16;
-    private static final int SLOTS = 254;
     private static final int USED = 24;
     private static final int BELL = 12;
-    private static final int SIZE = FIRST_SLOT + SLOTS * SLOT_BYTES;
+    private static final int MAILBOX = 8192;
+    private static final int SIZE = MAILBOX + GoMailbox.SIZE;
 
     private static final long COMPILE_SECONDS = 60;
 
     private final Path file;
     private final MappedByteBuffer page;
+    private final GoMailbox mailbox;
     private final Map<Integer, RandomAccessFile> bells = new TreeMap<>();
 
     VirtualClock(Path file, long seed) throws IOException {
@@ -44,6 +45,11 @@ final class VirtualClock {
         }
         page.order(ByteOrder.nativeOrder());
         page.putLong(SEED, seed);
+        this.mailbox = new GoMailbox(page.slice(MAILBOX, GoMailbox.SIZE));
+    }
+
+    GoMailbox mailbox() {
+        return mailbox;
     }
 
     /** Compiles the library into this folder; null if this machine cannot compile or use it. */
@@ -120,6 +126,7 @@ final class VirtualClock {
         for (int slot = 0; slot < slots(); slot++) {
             long until = until(slot);
             if (until != 0 && until <= now) {
+                mailbox.sent(1);
                 bell(page.getInt(FIRST_SLOT + slot * SLOT_BYTES + BELL)).write(1);
             }
         }

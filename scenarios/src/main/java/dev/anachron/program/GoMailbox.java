@@ -1,0 +1,74 @@
+package dev.anachron.program;
+
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/**
+ * The part of the clock's file in which Go's runtime reports that it is idle, and leaves its latest output
+ * ({@code clock.go.txt} defines the layout). This saves most system calls of a message. Other programs never write here.
+ */
+final class GoMailbox {
+    private static final int IN_USE = 0;
+    private static final int IDLE_AFTER = 8;
+    private static final int BUFFER_BYTES = 1 << 16;
+    private static final int OUTPUT = 16;
+    private static final int ERRORS = OUTPUT + Long.BYTES + BUFFER_BYTES;
+    static final int SIZE = ERRORS + Long.BYTES + BUFFER_BYTES;
+
+    /** After this long, a look at the threads costs little compared with the wait. */
+    private static final long EXPECTED_NANOS = 2_000_000;
+
+    private final ByteBuffer memory;
+    private long sentBytes;
+
+    GoMailbox(ByteBuffer memory) {
+        this.memory = memory.order(ByteOrder.nativeOrder());
+    }
+
+    /** Counts bytes for the program's standard input or its bell. */
+    void sent(int bytes) {
+        sentBytes += bytes;
+    }
+
+    /** Whether the program has dealt with all that was sent. It may also wait without reporting it. */
+    boolean isIdle() {
+        boolean idle = sentBytes > 0 && memory.getLong(IDLE_AFTER) == sentBytes;
+        VarHandle.acquireFence();
+        return idle;
+    }
+
+    /** Waits a moment for {@link #isIdle}. A sleep would take longer than most messages. */
+    boolean becomesIdle() {
+        long since = System.nanoTime();
+        while (!isIdle()) {
+            if (memory.getLong(IN_USE) == 0 || System.nanoTime() - since > EXPECTED_NANOS) {
+                return false;
+            }
+            Thread.yield();
+        }
+        return true;
+    }
+
+    boolean hasOutput() {
+        return memory.getLong(OUTPUT) > 0;
+    }
+
+    /** Moves the output that follows what is in the pipe. The program must not be running. */
+    void moveOutput(LineBuffer to) {
+        move(OUTPUT, to);
+    }
+
+    /** Moves the standard error that follows what is in its file. */
+    void moveErrors(LineBuffer to) {
+        move(ERRORS, to);
+    }
+
+    private void move(int buffer, LineBuffer to) {
+        long length = memory.getLong(buffer);
+        if (length > 0 && length <= BUFFER_BYTES) {
+            to.add(memory, buffer + Long.BYTES, (int) length);
+            memory.putLong(buffer, 0);
+        }
+    }
+}
