@@ -11,8 +11,9 @@ import java.nio.ByteOrder;
 final class GoMailbox {
     private static final int IN_USE = 0;
     private static final int IDLE_AFTER = 8;
+    private static final int SENT = 16;
     private static final int BUFFER_BYTES = 1 << 16;
-    private static final int OUTPUT = 16;
+    private static final int OUTPUT = 24;
     private static final int ERRORS = OUTPUT + Long.BYTES + BUFFER_BYTES;
     static final int SIZE = ERRORS + Long.BYTES + BUFFER_BYTES;
 
@@ -26,9 +27,10 @@ final class GoMailbox {
         this.memory = memory.order(ByteOrder.nativeOrder());
     }
 
-    /** Counts bytes for the program's standard input or its bell. */
+    /** Counts bytes before they are written to the program's standard input or its bell. */
     void sent(int bytes) {
         sentBytes += bytes;
+        memory.putLong(SENT, sentBytes);
     }
 
     /** Whether the program has dealt with all that was sent. It may also wait without reporting it. */

@@ -49,7 +49,22 @@ final class GoOverlay {
                     "if procresize(procs) != nil {",
                     "if procresize(min(procs, 1)) != nil {"),
             new Change(
-                    NETPOLL, "var waitms int32", "delay = anachronWait(delay); var waitms int32"),
+                    NETPOLL,
+                    "var waitms int32",
+                    "delay = anachronWait(delay); if anachronHasNoEvents() { return gList{}, 0 }; var waitms int32"),
+            Change.first(
+                    NETPOLL,
+                    "func netpollopen(fd uintptr, pd *pollDesc) uintptr {",
+                    "if fd != 0 { anachron.pollsOtherFiles = true }"),
+            // Otherwise the stack of each new goroutine grows several times while it reads JSON.
+            new Change(
+                    "runtime/stack.go",
+                    "var startingStackSize uint32 = fixedStack",
+                    "var startingStackSize uint32 = 8192"),
+            Change.first(
+                    "runtime/stack.go",
+                    "func gcComputeStartingStackSize() {",
+                    "if true { return }"),
             new Change(
                     SYSCALLS,
                     "n, err = read(fd, p)",

@@ -61,6 +61,7 @@ record GoPackage(Path place) {
                 "build",
                 "-tags=faketime",
                 "-buildvcs=false",
+                "-ldflags=-w", // Go links again each time, and faster without data for debuggers
                 "-overlay=" + overlay,
                 "-o",
                 executable.toString()));

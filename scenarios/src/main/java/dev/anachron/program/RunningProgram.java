@@ -175,8 +175,9 @@ final class RunningProgram implements Guest {
             }
             if (++looks > LOOKS_WITHOUT_PAUSE) {
                 if (errors.fileBytes() > ERRORS_AT_MOST) {
-                    throw new MisbehavedProgramException("the program floods: it wrote more than "
-                            + (ERRORS_AT_MOST >> 20) + " MB to its standard error" + errors.lastWords());
+                    throw new MisbehavedProgramException(
+                            "the program floods: it wrote more than " + (ERRORS_AT_MOST >> 20)
+                                    + " MB to its standard error" + errors.lastWords());
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
@@ -279,8 +280,9 @@ final class RunningProgram implements Guest {
     /** The error for a closed input or output, usually because the program has ended. */
     private MisbehavedProgramException ended() {
         if (deaf) {
-            return new MisbehavedProgramException("the program does not read its input: after "
-                    + patience.toSeconds() + " s there was still no room for more" + errors.lastWords());
+            return new MisbehavedProgramException(
+                    "the program does not read its input: after " + patience.toSeconds()
+                            + " s there was still no room for more" + errors.lastWords());
         }
         try {
             if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -82,7 +82,8 @@ final class StandardError implements AutoCloseable {
                 : "; its standard error ended with\n  "
                         + String.join(
                                 "\n  ",
-                                lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+                                lines.subList(
+                                        Math.max(0, lines.size() - LAST_LINES), lines.size()));
     }
 
     @Override

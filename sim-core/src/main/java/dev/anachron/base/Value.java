@@ -5,8 +5,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -251,8 +249,7 @@ public sealed interface Value extends Described {
      *     text
      */
     record Items(List<Value> items) implements Value {
-        private static final Comparator<Value> ORDER = Comparator.comparingLong(Items::rank)
-                .thenComparing(item -> item instanceof Int ? "" : item.text());
+        private static final Comparator<Value> ORDER = Items::compare;
 
         private static final Items EMPTY = new Items(List.of());
 
@@ -260,15 +257,25 @@ public sealed interface Value extends Described {
             items = List.copyOf(items);
         }
 
-        private static long rank(Value item) {
-            return item instanceof Int number ? number.number : Long.MAX_VALUE;
+        /** Numbers come first. */
+        private static int compare(Value one, Value other) {
+            if (one instanceof Int first) {
+                return other instanceof Int second ? Long.compare(first.number, second.number) : -1;
+            }
+            return other instanceof Int ? 1 : one.text().compareTo(other.text());
         }
 
         /** A set of items, which may be in any order and occur several times. */
         public static Items of(Collection<Value> items) {
-            SortedSet<Value> sorted = new TreeSet<>(ORDER);
-            sorted.addAll(items);
-            return new Items(List.copyOf(sorted));
+            List<Value> sorted = new ArrayList<>(items);
+            sorted.sort(ORDER);
+            List<Value> distinct = new ArrayList<>(sorted.size());
+            for (Value item : sorted) {
+                if (distinct.isEmpty() || compare(distinct.get(distinct.size() - 1), item) != 0) {
+                    distinct.add(item);
+                }
+            }
+            return new Items(distinct);
         }
 
         /** Whether the set contains an item. */

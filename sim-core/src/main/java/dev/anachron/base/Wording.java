@@ -106,6 +106,9 @@ final class Wording implements Description {
 
     @Override
     public Description value(Described other) {
+        if (other instanceof Value.Int item) {
+            return value(item.number()); // a set has thousands, which need no text of their own
+        }
         next().append(other.text());
         return this;
     }

@@ -97,7 +97,9 @@ final class FinalPhase {
                     .map(write ->
                             new Command.Transaction(List.of(new Statement.Read(write.target()))));
         } else if (command instanceof LogRequest.Send) {
-            return Stream.of(new LogRequest.Poll(new TreeMap<>(Map.of(command.key(), 0L))));
+            TreeMap<String, Long> offsets = new TreeMap<>();
+            offsets.put(command.key(), 0L);
+            return Stream.of(new LogRequest.Poll(offsets));
         }
         boolean keepsValue = !command.readsOnly()
                 && !command.locks()

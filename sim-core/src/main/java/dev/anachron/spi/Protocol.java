@@ -79,9 +79,9 @@ public interface Protocol extends EarlierHooks {
         return transactions();
     }
 
-    /** Whether its nodes know such commands. Few generate ids or keep logs. */
+    /** Whether its nodes know such commands. Few serve {@link Command.Generate} or {@link LogRequest}. */
     default boolean serves(Class<? extends Command> kind) {
-        return kind != Command.Generate.class && !LogRequest.class.isAssignableFrom(kind);
+        return kind != Command.Generate.class && kind != LogRequest.class;
     }
 
     /** How far a run of it can be repeated from its seed. */

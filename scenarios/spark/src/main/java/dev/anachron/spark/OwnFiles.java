@@ -62,7 +62,7 @@ record OwnFiles(List<String> places, Map<String, byte[]> contents, List<String> 
                         .setExecutable(places.contains(content.getKey())
                                 && !content.getKey().matches(".*[.](jar|java)"));
             }
-            OwnProtocols.from(places.stream().map(folder::resolve).toList());
+            OwnProtocols.from(places.stream().map(folder::resolve).toList(), arguments);
         } catch (IOException | UnusableProtocolException e) {
             throw new IllegalStateException("an executor cannot use --with: " + e.getMessage(), e);
         }

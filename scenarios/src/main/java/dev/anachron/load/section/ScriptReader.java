@@ -142,7 +142,12 @@ public final class ScriptReader {
                 long at = moments.at(fields);
                 String client = client(fields);
                 if (command != null) {
-                    if (cluster != null && !cluster.protocol().serves(command.getClass())) {
+                    if (cluster != null
+                            && !cluster.protocol()
+                                    .serves(
+                                            command instanceof LogRequest
+                                                    ? LogRequest.class
+                                                    : command.getClass())) {
                         problems.add(
                                 fields.place(),
                                 "'" + command.function() + "'" + ClientsReader.notServed(cluster));

@@ -50,6 +50,7 @@ public final class FreshRun implements AutoCloseable {
     private static final String TRACE = "trace";
     private static final String FAILED = "failed: ";
     private static final String NEXT = "next";
+    private static final String ARGUMENTS = "--";
     private static final String NUMBER = "anachron.process";
 
     /** Every second Java has the other order, so this many fail only in a Java that does not vary it. */
@@ -136,6 +137,10 @@ public final class FreshRun implements AutoCloseable {
                 absoluteClassPath(),
                 main.getName()));
         OwnProtocols.inUse().forEach(place -> command.add(place.toAbsolutePath().toString()));
+        if (!OwnProtocols.argumentsInUse().isEmpty()) {
+            command.add(ARGUMENTS);
+            command.addAll(OwnProtocols.argumentsInUse());
+        }
         return command;
     }
 
@@ -194,7 +199,7 @@ public final class FreshRun implements AutoCloseable {
     /**
      * Runs the new process.
      *
-     * @param args the places of the user's protocols
+     * @param args the places of the user's protocols; after {@code --}, the arguments of a program
      */
     public static void main(String[] args) throws Exception {
         if (args.length > 0) {
@@ -208,7 +213,12 @@ public final class FreshRun implements AutoCloseable {
                     .limit(Integer.getInteger(NUMBER, 1))
                     .forEach(System::identityHashCode);
         }
-        OwnProtocols own = OwnProtocols.from(Stream.of(args).map(Path::of).toList());
+        List<Path> places = Stream.of(args)
+                .takeWhile(word -> !word.equals(ARGUMENTS))
+                .map(Path::of)
+                .toList();
+        OwnProtocols own = OwnProtocols.from(
+                places, Stream.of(args).skip(places.size() + 1L).toList());
         serve(source -> ScenarioLoader.load(source, Overrides.NONE).scenario());
         own.close();
     }

@@ -8,11 +8,11 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +67,7 @@ final class FinalValues {
         } else if (all(Command.Add.class::isInstance)) {
             List<Operation> both = new ArrayList<>(changes);
             both.add(read);
-            return LostSums.judge(object.with(both), Set.of(read.invokedNanos()));
+            return LostSums.judge(object.with(both), Collections.singleton(read.invokedNanos()));
         } else if (all(one -> one instanceof Command.Write || one instanceof Command.Delete)) {
             return ofRegister(read);
         }

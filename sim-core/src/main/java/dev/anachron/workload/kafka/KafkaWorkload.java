@@ -101,6 +101,6 @@ public final class KafkaWorkload implements Workload {
 
     @Override
     public List<Class<? extends Command>> changes() {
-        return List.of(LogRequest.Send.class, LogRequest.CommitOffsets.class);
+        return List.of(LogRequest.class);
     }
 }
