@@ -67,7 +67,9 @@ final class MaelstromText {
         layout.table(rows);
         layout.line("");
         Transcript parts = new Transcript(terminal, layout);
-        parts.remarks(judged).forEach(parts::field);
+        if (judged.measure("server-messages-per-operation") > 0) { // otherwise no partition can have an effect
+            parts.remarks(judged).forEach(parts::field);
+        }
         parts.unmet(judged);
         for (Finding finding : promised) {
             layout.line("  ", finding.checker() + ": " + finding.verdict().reason());

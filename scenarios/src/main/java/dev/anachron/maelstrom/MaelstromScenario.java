@@ -35,7 +35,6 @@ public final class MaelstromScenario {
                 "name: maelstrom-" + test.workload().text,
                 "question: Does the program keep the promise of Maelstrom's workload "
                         + test.workload().text + "?",
-                "about: " + about(),
                 "seed: " + seed,
                 "duration: "
                         + Draft.duration(test.timeLimitNanos()
@@ -52,6 +51,7 @@ public final class MaelstromScenario {
                         + " }",
                 "clients:",
                 "  - { " + clients() + " }"));
+        promises().stream().limit(1).forEach(promise -> lines.add(2, "about: " + promise));
         if (readsInTheEnd()) {
             lines.add("final-reads: { heal: " + Draft.duration(test.timeLimitNanos()) + ", wait: "
                     + Draft.duration(WAIT_NANOS) + " }");
@@ -66,10 +66,6 @@ public final class MaelstromScenario {
 
     private boolean readsInTheEnd() {
         return promises().contains("nothing-lost") || test.workload() == MaelstromWorkload.KAFKA;
-    }
-
-    private String about() {
-        return promises().isEmpty() ? "ok-fraction" : promises().get(0);
     }
 
     private List<String> promises() {

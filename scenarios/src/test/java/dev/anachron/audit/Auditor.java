@@ -125,6 +125,10 @@ final class Auditor {
             return operation.ok()
                     && !operation.isRead()
                     && told.atNanos() == operation.returnedNanos();
+        } else if (step instanceof Step.Completed done) {
+            return operation.ok()
+                    && done.server().equals(operation.servedBy())
+                    && done.atNanos() == operation.returnedNanos();
         } else if (step instanceof Step.Seen seen) {
             return operation.ok()
                     && operation.isRead()

@@ -124,6 +124,14 @@ public sealed interface Step extends Claim {
     /** A server answered a client of a coordination service. */
     record Informed(long atNanos, Noted noted, NodeId server) implements Step {}
 
+    /**
+     * A node answered an operation that has a result and is no plain read.
+     *
+     * @param number that of a transaction in the verdict; otherwise 0
+     */
+    record Completed(long atNanos, Operation operation, NodeId server, int number)
+            implements Step, OfOperation {}
+
     /** A transaction took a step. */
     record Progress(long atNanos, Operation operation, int number, Noted noted)
             implements Step, OfOperation {}

@@ -104,6 +104,12 @@ record StepSentences(Notation say) {
                             ? " took it: it had not taken a write with a newer token yet."
                             : " took it, although it had already taken "
                                     + Notation.content((Fact.Apply) newer.fact()) + ".");
+        } else if (step instanceof Step.Completed done) {
+            return done.number() > 0
+                    ? "T" + done.number() + " (" + client + ") committed at " + say.name(done.server())
+                            + ": " + operation.value().text() + "."
+                    : say.name(done.server()) + " answered " + say.own(operation) + " with "
+                            + Value.brief(operation.value()) + ".";
         } else if (step instanceof Step.Progress progress) {
             return "T" + progress.number() + " (" + client + ") "
                     + ((Fact.Progress) progress.noted().fact()).what().text() + ".";

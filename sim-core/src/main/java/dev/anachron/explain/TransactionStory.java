@@ -54,6 +54,9 @@ final class TransactionStory {
                         noted);
             }
         }
+        if (inOrder.isEmpty()) {
+            return WorkloadStory.of(blamed, story);
+        }
         steps.replaceAll((operation, all) -> attempt(operation, all, involved));
         TransactionNumbers numbers = TransactionNumbers.of(run);
         involved.forEach(operation -> numbers.of(operation.id()));

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import java.util.Objects;
+import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
@@ -15,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The story of a broken promise of a workload. It needs no facts: it tells the operations of the verdict, and what became of the
+ * The story of a broken promise of a workload, or of transactions whose nodes note no steps. It needs no facts: it tells the operations of the verdict, and what became of the
  * messages that the first one led to.
  */
 final class WorkloadStory {
@@ -36,9 +38,9 @@ final class WorkloadStory {
         Value item = first.command() instanceof Command.Insert insert ? insert.item() : null;
         told.forEach(operation -> tell(operation, item, story));
         followMessages(first, last, story);
-        boolean missed = last.isRead() && !first.isRead();
+        boolean missed = last.command() instanceof Command.Read && !first.isRead();
         return story.end(
-                told.size() == 1 ? 0 : first.invokedNanos(),
+                last.invokedNanos(), // earlier faults are told if they ended one of the messages
                 last.returnedNanos(),
                 missed
                         ? new Conclusion.Stale(
@@ -51,20 +53,21 @@ final class WorkloadStory {
     }
 
     private static void tell(Operation operation, @Nullable Value item, StoryBuilder story) {
-        NodeId server = operation.servedBy();
-        if (server == null || !operation.isRead()) {
-            story.add(new Step.Acknowledged(operation.returnedNanos(), operation));
-            return;
+        NodeId server = Objects.requireNonNull(operation.servedBy());
+        long endNanos = operation.returnedNanos();
+        if (operation.command() instanceof Command.Read) {
+            Exchange exchange = Exchange.of(operation, story.trace());
+            story.add(new Step.Asked(operation.invokedNanos(), operation, server));
+            story.add(new Step.Answered(
+                    exchange.answeredNanos(), operation, server, exchange.account(), Version.NONE, item));
+        } else if (operation.command() instanceof Command.Transaction) {
+            int number = TransactionNumbers.of(story.part).of(operation.id());
+            story.add(new Step.Completed(endNanos, operation, server, number));
+        } else if (operation.value().equals(Value.NIL)) {
+            story.add(new Step.Acknowledged(endNanos, operation));
+        } else {
+            story.add(new Step.Completed(endNanos, operation, server, 0));
         }
-        Exchange exchange = Exchange.of(operation, story.trace());
-        story.add(new Step.Asked(operation.invokedNanos(), operation, server));
-        story.add(new Step.Answered(
-                exchange.answeredNanos(),
-                operation,
-                server,
-                exchange.account(),
-                Version.NONE,
-                item));
     }
 
     /** If the request led to no message that was disturbed, as with gossip on a timer, all messages to the last node count. */
