@@ -67,7 +67,8 @@ final class MaelstromText {
         layout.table(rows);
         layout.line("");
         Transcript parts = new Transcript(terminal, layout);
-        if (judged.measure("server-messages-per-operation") > 0) { // otherwise no partition can have an effect
+        if (judged.measure("server-messages-per-operation")
+                > 0) { // otherwise no partition can have an effect
             parts.remarks(judged).forEach(parts::field);
         }
         parts.unmet(judged);

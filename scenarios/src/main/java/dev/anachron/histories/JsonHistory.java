@@ -39,6 +39,9 @@ final class JsonHistory {
     private static final Set<Function> OWN = EnumSet.complementOf(
             EnumSet.of(Function.DRAIN, Function.GENERATE, Function.TRANSACTION));
 
+    private static final List<String> ON_LOGS =
+            List.of("send", "poll", "commit-offsets", "list-offsets");
+
     private static final Pattern VERSION = Pattern.compile("(\\d{1,18})(?:@(\\d{1,18}))?");
 
     /** A comment, or a mark around code in Markdown. */
@@ -319,9 +322,17 @@ final class JsonHistory {
     private Command command(Line line) throws MalformedException {
         String said = line.string("f");
         Function function = Function.of(said);
-        if (said.equals("transaction")) {
+        if (said.equals("transaction") || function == Function.GENERATE) {
             throw line.wrong(
-                    "f", "this is a transaction; expected the file history.edn beside this one");
+                    "f",
+                    (function == Function.GENERATE
+                                    ? "this asks for an id"
+                                    : "this is a transaction")
+                            + "; expected the file history.edn beside this one");
+        } else if (ON_LOGS.contains(said)) {
+            throw line.wrong(
+                    "f",
+                    "this is an operation on a log, which only a run can judge; result.json has its verdict");
         }
         if (function == null || !OWN.contains(function)) {
             throw line.wrong(

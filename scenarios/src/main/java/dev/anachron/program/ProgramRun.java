@@ -179,6 +179,10 @@ final class ProgramRun implements Protocol {
     @Override
     public void close() {
         ALL.remove(this);
+        if (names.callsNilZero()) {
+            protocol.remark(
+                    "the program answers 0 for a key without a value; that counts as the null which Maelstrom's documents ask for");
+        }
         running.values().forEach(Guest::end);
         running.clear();
         TemporaryFolders.delete(folder);

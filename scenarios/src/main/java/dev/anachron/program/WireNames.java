@@ -1,5 +1,6 @@
 package dev.anachron.program;
 
+import dev.anachron.base.Value;
 import dev.anachron.codec.json.JsonValue;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -7,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the programs of one run call the scenario's objects and clients. No two get the same name. */
+/** What the programs of one run call the scenario's objects, its clients and a missing value. No two get the same name. */
 final class WireNames {
     /** The party that sends {@code init} to a node and receives the answer. */
     static final String STARTER = "c0";
@@ -20,6 +21,9 @@ final class WireNames {
     private final Map<String, String> logs = new HashMap<>();
     private final Map<String, String> clients = new HashMap<>();
     private final Set<String> parties = new HashSet<>(Services.NAMES);
+
+    private boolean writesZero;
+    private boolean callsNilZero;
 
     WireNames() {
         parties.add(STARTER);
@@ -52,6 +56,21 @@ final class WireNames {
     @Nullable
     String ofLog(String wire) {
         return logs.get(wire);
+    }
+
+    void writes(long value) {
+        writesZero |= value == 0;
+    }
+
+    /** Whether a transaction has read a register without a value. Maelstrom lets a program answer 0 for that, which it never writes. */
+    boolean isNil(Value read) {
+        boolean zero = !writesZero && read.equals(Value.of(0));
+        callsNilZero |= zero;
+        return zero || read.equals(Value.NIL);
+    }
+
+    boolean callsNilZero() {
+        return callsNilZero;
     }
 
     /** Its own name, unless that is taken. */

@@ -44,6 +44,7 @@ enum WireTransactions {
         if (statement instanceof Statement.Read) {
             return List.of("\"r\"", key, "null");
         } else if (statement instanceof Statement.Write write && this == REGISTERS) {
+            names.writes(write.value());
             return List.of("\"w\"", key, Long.toString(write.value()));
         } else if (statement instanceof Statement.Append append && this == LISTS) {
             return List.of("\"append\"", key, Long.toString(append.item()));
@@ -72,12 +73,12 @@ enum WireTransactions {
                                         .raw(FIELD)
                                 + " with the values that were read");
             }
-            actions.add(action(statement, told.get(2), answer));
+            actions.add(action(statement, told.get(2), answer, names));
         }
         return new Value.Actions(actions);
     }
 
-    private Action action(Statement statement, String raw, RawObject answer) {
+    private Action action(Statement statement, String raw, RawObject answer, WireNames names) {
         if (statement.writes()) {
             return new Action(
                     this == LISTS ? Action.Kind.APPEND : Action.Kind.WRITE,
@@ -91,7 +92,7 @@ enum WireTransactions {
                 : new Value.Listing(WireValues.items(answer, FIELD, raw).stream()
                         .map(WireValues::value)
                         .toList());
-        boolean initial = this == REGISTERS ? value.equals(Value.NIL) : Value.isEmpty(value);
+        boolean initial = this == REGISTERS ? names.isNil(value) : Value.isEmpty(value);
         return new Action(
                 Action.Kind.READ,
                 statement.target(),

@@ -105,7 +105,8 @@ class CatalogueReferenceTest {
     /** What the numbers mean, with the names of those that say the same of one thing. */
     private static Map<String, List<String>> numbers() {
         Map<String, List<String>> numbers = new LinkedHashMap<>();
-        for (Measure measure : Measures.with(Measures.ALL, Stream.of(BehindFor.NAME))) {
+        for (Measure measure :
+                Measures.with(Measures.ALL, Stream.of(BehindFor.NAME, "ok-fraction"))) {
             Matcher which = WHICH.matcher(measure.summary());
             boolean one = STATISTIC.matcher(measure.name()).matches() && which.matches();
             String meaning = (one ? "Of the " + which.group(1) : measure.summary())

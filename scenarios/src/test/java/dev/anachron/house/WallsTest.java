@@ -43,8 +43,8 @@ class WallsTest {
                     + " engine explain");
     private static final String[] REPORTS =
             packages("codec report picture player page store result export sweep");
-    private static final String[] SCENARIOS =
-            packages("text load library program histories run lab host rewrite cli browser wasm");
+    private static final String[] SCENARIOS = packages(
+            "text load library program maelstrom histories run lab host rewrite cli browser wasm");
 
     private static final JavaClasses HOUSE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

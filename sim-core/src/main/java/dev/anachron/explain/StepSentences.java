@@ -106,8 +106,8 @@ record StepSentences(Notation say) {
                                     + Notation.content((Fact.Apply) newer.fact()) + ".");
         } else if (step instanceof Step.Completed done) {
             return done.number() > 0
-                    ? "T" + done.number() + " (" + client + ") committed at " + say.name(done.server())
-                            + ": " + operation.value().text() + "."
+                    ? "T" + done.number() + " (" + client + ") committed at "
+                            + say.name(done.server()) + ": " + operation.value().text() + "."
                     : say.name(done.server()) + " answered " + say.own(operation) + " with "
                             + Value.brief(operation.value()) + ".";
         } else if (step instanceof Step.Progress progress) {

@@ -1,11 +1,10 @@
 package dev.anachron.explain;
 
-import java.util.Objects;
-import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.TraceEvent;
@@ -14,6 +13,7 @@ import dev.anachron.trace.TraceEvent.Sent;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +59,12 @@ final class WorkloadStory {
             Exchange exchange = Exchange.of(operation, story.trace());
             story.add(new Step.Asked(operation.invokedNanos(), operation, server));
             story.add(new Step.Answered(
-                    exchange.answeredNanos(), operation, server, exchange.account(), Version.NONE, item));
+                    exchange.answeredNanos(),
+                    operation,
+                    server,
+                    exchange.account(),
+                    Version.NONE,
+                    item));
         } else if (operation.command() instanceof Command.Transaction) {
             int number = TransactionNumbers.of(story.part).of(operation.id());
             story.add(new Step.Completed(endNanos, operation, server, number));

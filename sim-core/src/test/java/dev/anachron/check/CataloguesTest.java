@@ -2,7 +2,6 @@ package dev.anachron.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.measure.BehindFor;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
@@ -16,19 +15,16 @@ import org.junit.jupiter.api.Test;
 
 /** Whoever implements a checker or a measure and forgets to enter it is found here. */
 class CataloguesTest {
-    /** {@link NothingLost} is made for a history: it has to know which of its reads are the last ones. */
     @Test
     void everyCheckerIsInTheCatalogue() throws Exception {
-        List<Class<?>> expected = new ArrayList<>(implementationsOf(Checker.class));
-        expected.remove(NothingLost.class);
         assertThat(Checkers.all().stream().map(Object::getClass).distinct())
-                .hasSameElementsAs(expected)
+                .hasSameElementsAs(implementationsOf(Checker.class))
                 .hasSizeGreaterThan(8);
     }
 
     @Test
     void everyMeasureIsInTheCatalogue() throws Exception {
-        assertThat(Measures.with(Measures.ALL, Stream.of(BehindFor.NAME)).stream()
+        assertThat(Measures.with(Measures.ALL, Stream.of(BehindFor.NAME, "ok-fraction")).stream()
                         .map(Object::getClass)
                         .distinct())
                 .hasSameElementsAs(implementationsOf(Measure.class))

@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.load.Draft;
+import dev.anachron.program.ProgramProtocol;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ScriptStep;
 
@@ -305,6 +306,9 @@ final class Shrinking {
             if (!path.endsWith(".name") && !smallest().frame().text(path).isEmpty()) {
                 trying.take(plainer);
             }
+        }
+        if (setup().cluster().protocol().name().equals(ProgramProtocol.NAME)) {
+            return; // programs compute with the names of nodes, and might break in another way
         }
         trying.take(smallest().renumbered(setup().cluster().nodes()));
         String count = Integer.toString(setup().cluster().nodes().size());
