@@ -1,5 +1,8 @@
 package dev.anachron.result;
 
+import java.util.function.Supplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import dev.anachron.page.PageView;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
@@ -50,12 +53,22 @@ public final class ResultFiles {
             }
             result.addRun(folder, judged);
         }
-        if (rendering.page()) {
+        if (rendering.page() && rendering.charts().isEmpty()) {
+            result.addPageAlone(report, texts.request(), rendering.lesson());
+        } else if (rendering.page()) {
             PageView page = PageView.of(report);
             result.files.put(PAGE_DATA, ReportJson.content(page, texts.request()));
             result.files.putAll(RenderedFiles.of(page, texts.request(), rendering));
         }
         return result.files;
+    }
+
+    /** Without pictures the paths are known beforehand, so the page is composed while other files are written. */
+    private void addPageAlone(Report report, String request, boolean lesson) {
+        Map<String, PageView> composed = new ConcurrentHashMap<>();
+        Supplier<PageView> page = () -> composed.computeIfAbsent(PAGE, unused -> PageView.of(report));
+        files.put(PAGE, Content.later(() -> Content.of(RenderedFiles.html(page.get(), request, lesson))));
+        files.put(PAGE_DATA, Content.later(() -> ReportJson.content(page.get(), request)));
     }
 
     /** The paths of all files that a stored result can have. */

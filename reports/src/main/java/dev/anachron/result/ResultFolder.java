@@ -118,7 +118,7 @@ public final class ResultFolder {
      */
     private static void putAll(SortedMap<String, Content> files, FreshFolder fresh) {
         Queue<Map.Entry<String, Content>> open = files.entrySet().stream()
-                .sorted(Comparator.comparingInt(file -> file.getKey().split("/", -1).length))
+                .sorted(Comparator.comparingInt(file -> turn(file.getKey())))
                 .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
         IntStream.range(0, Runtime.getRuntime().availableProcessors())
                 .parallel()
@@ -131,6 +131,15 @@ public final class ResultFolder {
                         open.clear(); // after a failure the others stop, too
                     }
                 });
+    }
+
+    /** The page's data come last, since they may have to wait for the page. */
+    private static int turn(String path) {
+        return switch (path) {
+            case ResultFiles.PAGE -> 0;
+            case ResultFiles.PAGE_DATA -> Integer.MAX_VALUE;
+            default -> path.split("/", -1).length;
+        };
     }
 
     /**

@@ -31,7 +31,7 @@ final class WireNames {
 
     /** Maelstrom's keys are numbers: x is 0, y 1, z 2, k4 is 3. Any other key is a text. */
     JsonValue key(String name) {
-        if (!name.matches("[xyz]|k[1-9]\\d{0,8}")) {
+        if (!keys.containsKey(name) && !name.matches("[xyz]|k[1-9]\\d{0,8}")) {
             return JsonValue.of(name);
         }
         return JsonValue.of(keys.computeIfAbsent(name, unused -> {
