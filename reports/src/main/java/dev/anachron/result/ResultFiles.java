@@ -1,16 +1,16 @@
 package dev.anachron.result;
 
-import java.util.function.Supplier;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import dev.anachron.page.PageView;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * The files of a result as values: their paths within the folder, with {@code /}, and their
@@ -66,8 +66,11 @@ public final class ResultFiles {
     /** Without pictures the paths are known beforehand, so the page is composed while other files are written. */
     private void addPageAlone(Report report, String request, boolean lesson) {
         Map<String, PageView> composed = new ConcurrentHashMap<>();
-        Supplier<PageView> page = () -> composed.computeIfAbsent(PAGE, unused -> PageView.of(report));
-        files.put(PAGE, Content.later(() -> Content.of(RenderedFiles.html(page.get(), request, lesson))));
+        Supplier<PageView> page =
+                () -> composed.computeIfAbsent(PAGE, unused -> PageView.of(report));
+        files.put(
+                PAGE,
+                Content.later(() -> Content.of(RenderedFiles.html(page.get(), request, lesson))));
         files.put(PAGE_DATA, Content.later(() -> ReportJson.content(page.get(), request)));
     }
 

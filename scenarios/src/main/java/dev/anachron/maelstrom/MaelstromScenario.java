@@ -98,7 +98,7 @@ public final class MaelstromScenario {
                         : "")
                 + ", service-latency: "
                 + (test.latencyMillis() == 0 ? "500us" : 2 * test.latencyMillis() + "ms")
-                + ", log-messages: true";
+                + ", log-messages: true, strict-start: true";
     }
 
     private boolean isConstant() {

@@ -91,9 +91,12 @@ final class ProgramNode implements Node {
         this.context = context;
         this.run = run;
         this.speech = MaelstromWorkload.of(context.settings().choice(ProgramProtocol.WORKLOAD));
-        this.logsMessages = context.settings().has(ProgramProtocol.LOG_MESSAGES)
-                && context.settings().flag(ProgramProtocol.LOG_MESSAGES);
+        this.logsMessages = isOn(ProgramProtocol.LOG_MESSAGES);
         context.nodes().forEach(node -> nodes.put(node.name(), node));
+    }
+
+    private boolean isOn(String flag) {
+        return context.settings().has(flag) && context.settings().flag(flag);
     }
 
     @Override
@@ -269,6 +272,10 @@ final class ProgramNode implements Node {
             serve(to, body, out);
         } else if (to.equals(WireNames.STARTER)) {
             greeted = true;
+            if (type.equals("error") && isOn(ProgramProtocol.STRICT_START)) {
+                throw new MisbehavedProgramException("the program refuses 'init' or 'topology': "
+                        + WireValues.shown(line) + "\n  (expected 'init_ok' and 'topology_ok')");
+            }
         } else {
             answer(to, letter, out);
         }

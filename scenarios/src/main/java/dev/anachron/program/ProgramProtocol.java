@@ -29,6 +29,7 @@ public final class ProgramProtocol implements Protocol {
     static final String TOPOLOGY = "topology";
     static final String SERVICE_LATENCY = "service-latency";
     static final String LOG_MESSAGES = "log-messages";
+    static final String STRICT_START = "strict-start";
 
     /** The levels of the lines in the log of a node. */
     public static final String STDERR = "stderr";
@@ -86,7 +87,11 @@ public final class ProgramProtocol implements Protocol {
                 Setting.flag(
                         LOG_MESSAGES,
                         "false",
-                        "Whether the log of each node has the JSON of all that it sent and received."));
+                        "Whether the log of each node has the JSON of all that it sent and received."),
+                Setting.flag(
+                        STRICT_START,
+                        "false",
+                        "Whether an error in answer to init or topology ends the run, as in Maelstrom."));
     }
 
     @Override

@@ -115,6 +115,8 @@ final class ProgramRun implements Protocol {
         environment.put(OrphanProcesses.MARK, own.toString());
         // Otherwise Python orders sets of texts differently in each process.
         environment.put("PYTHONHASHSEED", "0");
+        // Otherwise the tasks of Rust's Tokio race on one thread for each core.
+        environment.put("TOKIO_WORKER_THREADS", "1");
         try {
             VirtualClock clock = null;
             if (library != null || ofGo) {

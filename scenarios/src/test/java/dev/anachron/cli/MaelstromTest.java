@@ -105,6 +105,13 @@ class MaelstromTest {
     }
 
     @Test
+    void aNodeThatRefusesItsTopologyIsInvalid() {
+        Ran ran = python("-w broadcast no-topology");
+        assertThat(flowing(ran)).contains("refuses 'init' or 'topology'");
+        assertThat(ran.code()).isOne();
+    }
+
+    @Test
     void aNodeInGoConvergesAfterPartitions() {
         assumeTrue(System.getProperty("anachron.go") != null, "no Go is named");
         Ran ran = test(

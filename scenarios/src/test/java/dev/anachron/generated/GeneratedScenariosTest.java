@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.generated.Findings.Count;
 import dev.anachron.protocol.Protocols;
+import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Protocol;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +51,7 @@ class GeneratedScenariosTest {
         }
         for (Protocol protocol : Protocols.ALL) {
             if (!protocol.promises().isEmpty()) {
+                judgeMoreUntilTested(protocol.name());
                 assertThat(tally.of(protocol.name(), Count.PROMISE_TESTED))
                         .as("tests of the promises of %s", protocol.name())
                         .isPositive();
@@ -58,6 +60,23 @@ class GeneratedScenariosTest {
         assertThat(tally.all(Count.RAN)).isGreaterThan(900);
         for (Count count : Count.values()) {
             assertThat(tally.all(count)).as("%s", count).isPositive();
+        }
+    }
+
+    /** Some promises apply so rarely that a thousand scenarios can miss them. */
+    private void judgeMoreUntilTested(String protocol) {
+        for (int number = 1;
+                number <= 5000 && tally.of(protocol, Count.PROMISE_TESTED) == 0;
+                number++) {
+            Document scenario = ScenarioGenerator.numbered(number);
+            Setup setup = scenario.setup();
+            if (setup != null && setup.cluster().protocol().name().equals(protocol)) {
+                Findings findings = Judges.of(scenario);
+                assertThat(findings.defects())
+                        .as("defects of scenario %d", number)
+                        .isEmpty();
+                tally.add(findings);
+            }
         }
     }
 }

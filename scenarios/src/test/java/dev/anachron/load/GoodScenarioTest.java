@@ -151,6 +151,8 @@ class GoodScenarioTest {
                         0.0,
                         "deletes",
                         0.0,
+                        "cas",
+                        0.0,
                         "values",
                         "by-client")));
     }

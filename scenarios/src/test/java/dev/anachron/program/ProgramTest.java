@@ -380,7 +380,7 @@ class ProgramTest {
                         e -> assertThat(e.problems())
                                 .singleElement()
                                 .asString()
-                                .contains("which program this is says only the command line")
+                                .contains("this scenario needs your program")
                                 .contains("--with ./node.py"));
     }
 }

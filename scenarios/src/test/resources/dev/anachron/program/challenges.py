@@ -73,5 +73,8 @@ while True:
     asked = request["body"]
     me = request["dest"]
     print("asked for", asked["type"], file=sys.stderr, flush=True)
+    if MODE == "no-topology" and asked["type"] == "topology":
+        send(request["src"], {"type": "error", "code": 10, "in_reply_to": asked["msg_id"]})
+        continue
     result = {} if asked["type"] in ("init", "topology") else serve(asked)
     send(request["src"], dict({"type": asked["type"] + "_ok", "in_reply_to": asked["msg_id"]}, **result))

@@ -303,7 +303,7 @@ public final class ClusterReader {
             if (name.equals(ProgramProtocol.NAME)) {
                 problems.add(
                         tree.place(),
-                        "which program this is says only the command line; expected --with and its"
+                        "this scenario needs your program; expected --with and its"
                                 + " file, for example --with ./node.py");
             } else {
                 problems.unknown(tree.place(), "protocol", name, names, OWN_PROTOCOL);
