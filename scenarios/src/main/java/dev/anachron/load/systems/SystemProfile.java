@@ -38,6 +38,7 @@ public record SystemProfile(String name, Mapping tree) {
             "lab-store",
             "mongodb",
             "postgresql",
+            "redis",
             "riak",
             "spanner",
             "zookeeper");

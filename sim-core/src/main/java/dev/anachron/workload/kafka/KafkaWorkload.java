@@ -16,6 +16,7 @@ import dev.anachron.workload.WorkloadKind;
 import dev.anachron.workload.register.RegisterWorkload;
 
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -81,7 +82,7 @@ public final class KafkaWorkload implements Workload {
     @Override
     public Step after(Answer answer) {
         if (answer.ok() && answer.command() instanceof LogRequest.ListOffsets list) {
-            SortedMap<String, Long> assigned = new TreeMap<>();
+            NavigableMap<String, Long> assigned = new TreeMap<>();
             list.keys().forEach(key -> assigned.put(key, 0L));
             Entry.of(answer.value())
                     .forEach(entry -> assigned.replace(entry.key(), entry.offset()));

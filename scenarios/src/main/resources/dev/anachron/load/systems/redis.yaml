@@ -1,0 +1,29 @@
+title: Redis with Sentinel
+as-of: version 7, its documentation and src/sentinel.c
+protocol:
+  is: primary-backup
+  source: "High availability with Redis Sentinel: a master, its replicas, and Sentinels that promote one (https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/)"
+settings:
+  replication: { is: async, source: "Replication: the master answers before any replica has the write (https://redis.io/docs/latest/operate/oss_and_stack/management/replication/)" }
+  failover: { is: watchers, source: "Sentinel: a majority of the Sentinels authorizes a failover, which prefers the replica with the highest offset" }
+  watchers: { is: 3, source: "Sentinel: at least three for a robust deployment; here they are the last nodes" }
+  heartbeat: { is: 1s, source: "sentinel.c: SENTINEL_PING_PERIOD is 1000 ms" }
+  failover-after: { is: 30s..31s, source: "sentinel.conf: down-after-milliseconds is 30000; it counts from the first ping without an answer, up to a second after the last answer" }
+  tell-after: { is: 10s, source: "sentinel.c, sentinelRefreshInstanceInfo: an old master is converted at an INFO reply when it has been back for four publish periods, 8 s. INFO is asked on its return and then every 10 s" }
+options:
+  min-replicas-to-write:
+    "0": { is: { settings: { fencing: told } }, source: "redis.conf: the default; a master takes writes without any replica" }
+    "1": { is: { settings: { fencing: lease } }, source: "Replication, Allow writes only with N attached replicas: a master refuses writes when no replica has answered for min-replicas-max-lag" }
+levels:
+  master:
+    reads: { level: strong, routing: leader }
+    source: "Sentinel: clients ask a Sentinel for the master, which answers from its own data"
+  replica:
+    reads: { level: eventual, routing: sticky }
+    source: "redis.conf: replica-serve-stale-data is yes"
+default: { is: { reads: master }, source: "Sentinel client specification: clients connect to the master" }
+left-out:
+  - "With min-replicas-to-write, the master here counts the Sentinels that it hears, for the least failover-after, and refuses reads, too. There it counts replicas, and only refuses writes."
+  - "Nodes here have all their writes after a crash; there only those of the last snapshot, unless appendonly is on."
+  - "After a split vote Sentinels here try again after failover-after; there they wait for twice failover-timeout, 6 minutes by default."
+  - "WAIT, a quorum other than a majority, replica priorities, TILT mode, Redis Cluster."
