@@ -1,5 +1,7 @@
 package dev.anachron.load;
 
+import dev.anachron.load.yaml.Fields;
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.load.section.Consistency;
@@ -38,7 +40,9 @@ class SystemsReferenceTest {
                 "nodes: 6 }` stands for the protocol and the settings below, `consistency: LOCAL_QUORUM` for");
         line(
                 "what it is here; what a scenario says itself comes first ([cluster.md](cluster.md#systems)).");
-        line("A profile is a model: each says what it leaves out.");
+        line("A profile is a model: each says what it leaves out, and whether it was measured against the real system.");
+        line("Figures are medians, with the range of the runs or of ten seeds in brackets. The real servers ran on loopback,");
+        line("on two shared x86-64 cores. Failover is the time from the fault until a write succeeds again.");
         SystemProfile.NAMES.forEach(this::system);
         if ("rewrite".equals(System.getProperty("anachron.golden"))) {
             Files.writeString(PAGE, page, StandardCharsets.UTF_8);
@@ -52,6 +56,7 @@ class SystemsReferenceTest {
         line("## `" + name + "`: " + SystemProfile.text(profile.tree().value("title")));
         line("");
         line("As of " + SystemProfile.text(profile.tree().value("as-of")) + ".");
+        measured(profile);
         table("cluster", "source");
         row("`protocol: " + profile.protocol() + "`", profile.part("protocol"));
         for (String part : List.of("settings", "nodes-have")) {
@@ -79,6 +84,23 @@ class SystemsReferenceTest {
         line("What the model leaves out:");
         line("");
         profile.leftOut().forEach(what -> line("- " + what));
+    }
+
+    private void measured(SystemProfile profile) {
+        Mapping measured = profile.part("measured");
+        line("");
+        if (measured.entries().isEmpty()) {
+            line("**Not measured** against the real system: it only follows its documents.");
+            return;
+        }
+        line("**Measured** against " + SystemProfile.text(measured.value("against")) + ". "
+                + SystemProfile.text(measured.value("method")));
+        table("figure", "real", "simulated", "deviation");
+        for (Tree figure : Fields.items(Objects.requireNonNull(measured.value("figures")))) {
+            line(Fields.items(figure).stream()
+                    .map(SystemProfile::text)
+                    .collect(Collectors.joining(" | ", "| ", " |")));
+        }
     }
 
     private void options(SystemProfile profile) {

@@ -125,6 +125,7 @@ class SystemsTest {
                         "isolation",
                         "transactions",
                         "pacelc",
+                        "measured",
                         "left-out");
     }
 

@@ -281,6 +281,9 @@ final class FaultWorld implements World {
     @Override
     public void crash(NodeId node) {
         SimProcess process = kernel.process(node);
+        if (process.isUp()) {
+            process.closeConnections();
+        }
         if (stop(process)) {
             countLost(process.disk.crash());
         }

@@ -1,5 +1,7 @@
 package dev.anachron.engine;
 
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.spi.ConnectionClosed;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.network.Envelope;
@@ -97,6 +99,17 @@ final class MessageDispatcher implements Network.Carrier {
             network.pass(new Flight(envelope, latencyNanos, laterNanos, laterNanos == 0), this);
         } else {
             deliver(route, message, id, route.link.arrivalNanos(now, latencyNanos));
+        }
+    }
+
+    /** Tells each party that watches its connections, and has one to this process, that it is closed. */
+    void closeConnections() {
+        for (NodeId id : kernel.parties()) {
+            Route route = routes[slotOf(id)];
+            if (route != null && route.to != from && route.to.isUp() && route.to.node().watchesConnections()) {
+                recorder.causedBy(TraceEvent.NO_INPUT);
+                send(id, new ConnectionClosed(), 0);
+            }
         }
     }
 

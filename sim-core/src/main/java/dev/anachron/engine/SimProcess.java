@@ -182,6 +182,10 @@ final class SimProcess {
         work(null);
     }
 
+    void closeConnections() {
+        post.closeConnections();
+    }
+
     /** Forgets everything that was in memory. */
     void crash(int byFault) {
         node = null;

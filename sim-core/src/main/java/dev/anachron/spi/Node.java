@@ -20,6 +20,11 @@ public interface Node {
     /** A timer that this node has set fires; it may be late. */
     default void onTimer(Timer timer, Outbox out) {}
 
+    /** Whether it gets {@link ConnectionClosed} when a process crashes that has sent it something. */
+    default boolean watchesConnections() {
+        return false;
+    }
+
     /** Whether an operator's instruction would change anything at this moment. */
     default boolean heeds(Administer instruction) {
         return false;

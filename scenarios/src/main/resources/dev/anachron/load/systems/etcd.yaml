@@ -9,6 +9,7 @@ settings:
   election-timeout: { is: 1000ms..2000ms, source: "Configuration options: --election-timeout '1000'; the library draws from one to two of it" }
   pre-vote: { is: true, source: "Configuration options: --pre-vote 'true'" }
   check-quorum: { is: true, source: "the server's Raft configuration sets CheckQuorum" }
+  tell-commit: { is: true, source: "etcd-io/raft, raft.go, stepLeader: bcastAppend follows maybeCommit" }
 levels:
   linearizable:
     reads: { level: strong, routing: leader }

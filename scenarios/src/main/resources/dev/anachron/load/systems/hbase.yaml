@@ -17,4 +17,5 @@ levels:
 default: { is: { reads: STRONG }, source: "the same page" }
 left-out:
   - "A TIMELINE read asks the primary first, and the replicas only if it does not answer within 10 ms; here it asks the node at hand."
+  - "There, ZooKeeper and HDFS are separate, and the primary alone serves STRONG reads and writes. Here the nodes stand in for both, so a primary and a failover need a majority of them: with both replicas down nothing is answered, and two nodes cannot fail over."
   - "Regions, HDFS, the master, and the time that it takes to split the log of a lost server."

@@ -6,13 +6,15 @@ protocol:
 settings:
   sync-limit: { is: 10s, source: "zoo_sample.cfg: syncLimit=5 ticks of tickTime=2000 ms. A leader without a quorum, and a follower without a leader, closes its clients' connections after this long" }
   heartbeat: { is: 1s, source: "the leader pings its followers every half tick" }
+  connections: { is: true, source: "Follower.followLeader and LearnerHandler.run: both end when their socket is closed, or when a read takes syncLimit" }
+  tick: { is: 2s, source: "zoo_sample.cfg: tickTime=2000. Leader.lead counts its quorum once in a tick; Programmer's guide, ZooKeeper sessions: a session's time-out is between 2 and 20 ticks" }
   finalize-wait: { is: 200ms, source: "FastLeaderElection: finalizeWait is 200 ms" }
 levels:
   read:
-    reads: { level: session }
-    source: "ZooKeeper internals, Consistency guarantees: reads are answered by the server the client is connected to and may be stale; a client never sees an older state than it has seen (single system image)"
+    reads: { level: session, retry: 1s }
+    source: "ZooKeeper internals, Consistency guarantees: reads are answered by the server the client is connected to and may be stale; a client never sees an older state than it has seen (single system image). ClientCnxn and StaticHostProvider: a client that is turned away waits up to 1 s, and 1 s more when it has tried all servers"
   sync-read:
-    reads: { level: leader }
+    reads: { level: leader, retry: 1s }
     source: "the same: sync is not a quorum operation, so that sync and then read is up to date unless the leader has been replaced and does not know"
 default: { is: { reads: read }, source: "Programmer's guide: getData without sync" }
 # Scenarios that were written when this profile ran on Raft: what their settings are now. Those
@@ -34,5 +36,15 @@ earlier:
     read: { reads: { level: session, routing: sticky } }
     sync-read: { reads: { level: leader, routing: leader } }
   default: { is: { reads: read } }
+measured:
+  against: ZooKeeper 3.8.0 with its Java client
+  method: "Three servers; one client reads at the leader and one writes at the followers, each 15 times a second. The leader is killed or cut off, five times each."
+  figures:
+    - ["leader killed: failover", "1.08 s (0.38 to 1.48)", "1.12 s (0.32 to 1.23)", "4 %"]
+    - ["leader killed: a new leader", "0.33 s (0.31 to 0.58)", "0.21 s", "a factor of 1.6: the model writes no snapshot and opens no ports"]
+    - ["leader cut off: failover", "10.7 s (10.3 to 12.0)", "10.8 s (10.4 to 11.0)", "1 %"]
+    - ["leader cut off: stale reads", "4.8 % (0 to 10.8)", "0 % (0 to 5.5)", "inside the simulated range"]
+    - ["leader killed: stale reads", "none", "none", "none"]
 left-out:
+  - "A client that is turned away waits 1 s here; there the time is random. Only servers notice a closed connection at once."
   - "Observers, and the snapshot of a server that is far behind (SNAP). Sessions, ephemeral nodes and watches need the setting session-timeout."

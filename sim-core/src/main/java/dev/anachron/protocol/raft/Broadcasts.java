@@ -140,6 +140,7 @@ final class Broadcasts {
     private void acknowledge(Leader leader) {
         long round = leader.majorityRound();
         if (round > leader.rounds.acknowledged()) {
+            leader.heardNanos = server.nowNanos();
             long sentAtNanos = leader.rounds.acknowledge(round);
             long startNanos = server.rules.leaseStart(sentAtNanos, server.leaseNowNanos());
             leader.reads.extendLease(startNanos, leaseNanos);

@@ -201,6 +201,10 @@ final class Elections {
         if (!(server.role() instanceof Leader leader) || check.term() != server.currentTerm()) {
             return;
         }
+        if (server.settings.stepDownNanos() > 0) {
+            checkLeaderLease(leader, check, out);
+            return;
+        }
         leader.ticks++;
         if (leader.ticks * checkEveryNanos() < server.settings.maxElectionNanos()) {
             setCheckTimer(check, out);
@@ -217,11 +221,23 @@ final class Elections {
         }
     }
 
+    /** hashicorp/raft, checkLeaderLease: the time counts from the last answers, not from the last check. */
+    private void checkLeaderLease(Leader leader, CheckQuorum check, Outbox out) {
+        long leftNanos = server.settings.stepDownNanos() - (server.nowNanos() - leader.heardNanos);
+        if (leftNanos > 0) {
+            out.setTimer(check, leftNanos);
+        } else {
+            reasons.stepsDown(out);
+            server.becomeFollower(null, out);
+        }
+    }
+
     private void setCheckTimer(CheckQuorum check, Outbox out) {
         out.setTimer(check, checkEveryNanos());
     }
 
     private long checkEveryNanos() {
-        return rules.checkQuorumEveryNanos(server.settings);
+        long stepDownNanos = server.settings.stepDownNanos();
+        return stepDownNanos > 0 ? stepDownNanos : rules.checkQuorumEveryNanos(server.settings);
     }
 }

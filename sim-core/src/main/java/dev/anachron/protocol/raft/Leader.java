@@ -32,6 +32,10 @@ final class Leader implements Role {
         private transient Group[] groups = NO_GROUPS;
         /** The latest round in which it denied having an entry that it had acknowledged. */
         long deniedRound;
+        /** For a server that is being added: its {@code matchIndex} when last looked at, and since when it has that. */
+        private long watchedIndex = -1;
+
+        private long watchedNanos;
 
         Progress(NodeId follower, long nextIndex) {
             this.follower = follower;
@@ -49,6 +53,20 @@ final class Leader implements Role {
                 }
                 matchIndex = index;
             }
+        }
+
+        /** How long its log has not grown, counted from the first call. */
+        long stalledNanos(long nowNanos) {
+            if (watchedIndex != matchIndex) {
+                watchedIndex = matchIndex;
+                watchedNanos = nowNanos;
+            }
+            return nowNanos - watchedNanos;
+        }
+
+        /** The next call of {@link #stalledNanos} counts as the first. */
+        void forgetStall() {
+            watchedIndex = -1;
         }
 
         /** Whether it has answered this round or a later one. */
@@ -82,6 +100,8 @@ final class Leader implements Role {
 
     /** The number of timers since that check. */
     long ticks;
+    /** When a majority last answered, or elected it. */
+    long heardNanos;
 
     final Rounds rounds = new Rounds();
     final LeaderReads reads = new LeaderReads();
@@ -124,6 +144,7 @@ final class Leader implements Role {
 
     Leader(long term, Server server) {
         this.term = term;
+        this.heardNanos = server.nowNanos();
         long lastIndex = server.log.lastIndex();
         server.members().forEach(member -> teach(member, lastIndex));
         server.learners().forEach(learner -> teach(learner, lastIndex));
@@ -133,6 +154,13 @@ final class Leader implements Role {
     /** Starts to send entries to this node. It counts for majorities once it is in the configuration. */
     void teach(NodeId node, long lastIndex) {
         followers.put(node, new Progress(node, lastIndex + 1));
+    }
+
+    /** Stops sending entries to a node that is not a member, unless it is a learner. */
+    void forget(NodeId node) {
+        if (!learners.contains(node)) {
+            followers.remove(node);
+        }
     }
 
     /** A new configuration counts from now on (dissertation, section 4.1). */

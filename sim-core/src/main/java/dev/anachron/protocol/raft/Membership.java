@@ -88,7 +88,21 @@ final class Membership {
         }
         if (server.rules.mayAdd(broadcasts.hasCaughtUp(leader, node))) {
             changeOne(leader, Stream.concat(server.members().stream(), Stream.of(node)), out);
+        } else if (givesUp(leader, node, out)) {
+            leader.changes.remove();
         }
+    }
+
+    /** Figure 4.1, AddServer RPC: the change is aborted if the new server makes no progress for an election timeout. */
+    private boolean givesUp(Leader leader, NodeId node, Outbox out) {
+        Leader.Progress progress = leader.of(node);
+        if (progress.stalledNanos(server.nowNanos()) <= server.settings.maxElectionNanos()) {
+            return false;
+        }
+        out.refuses(node, to -> to.value("it had made no progress for an election timeout while it was being added"));
+        progress.forgetStall();
+        leader.forget(node);
+        return true;
     }
 
     private void remove(Leader leader, NodeId node, Outbox out) {
@@ -116,8 +130,11 @@ final class Membership {
                 leader.teach(node, server.log.lastIndex());
                 broadcasts.sendNext(leader, node, out);
             }
-            if (!server.isMember(node)) {
-                ready &= server.rules.mayAdd(broadcasts.hasCaughtUp(leader, node));
+            if (!server.isMember(node) && !server.rules.mayAdd(broadcasts.hasCaughtUp(leader, node))) {
+                ready = false;
+                if (givesUp(leader, node, out)) {
+                    leader.changes.removeIf(change -> change.node().equals(node));
+                }
             }
         }
         if (ready) {

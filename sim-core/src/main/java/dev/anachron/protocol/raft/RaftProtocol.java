@@ -43,6 +43,18 @@ public final class RaftProtocol implements Protocol {
                     "false",
                     "Whether a leader steps down when it has not heard a majority for an election timeout, and"
                             + " servers that hear a leader ignore candidates (dissertation, sections 6.2 and 4.2.3)."),
+            Setting.duration(
+                            "step-down-after",
+                            "",
+                            "How long after the last answers of a majority a leader steps down, as with the leader"
+                                    + " lease of hashicorp/raft. Without it, a leader checks once in each longest election timeout.")
+                    .needing(Requirement.flag("check-quorum")),
+            Setting.flag(
+                            "tell-commit",
+                            "false",
+                            "Whether a leader tells its followers of a commit at once, as etcd does. Otherwise they"
+                                    + " learn of it with the next entry or heartbeat.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.number(
                     "snapshot-every",
                     "0",

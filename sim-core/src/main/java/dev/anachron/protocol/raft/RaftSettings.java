@@ -16,6 +16,8 @@ import java.util.Set;
  * @param separateHeartbeats whether heartbeats do not wait for disks
  * @param preVote whether a server asks for pre-votes before it begins a term
  * @param checkQuorum whether a leader that hears no majority steps down
+ * @param stepDownNanos the time without a majority after which it does; 0 for a periodic check
+ * @param tellCommit whether a leader tells its followers of a commit at once
  * @param snapshotEvery the number of entries between two snapshots; 0 for no snapshots
  * @param members the number of nodes, the first ones, that are members at the start; 0 for all
  * @param learners the number of nodes, the last ones, that get the log and have no vote
@@ -45,6 +47,8 @@ record RaftSettings(
         boolean separateHeartbeats,
         boolean preVote,
         boolean checkQuorum,
+        long stepDownNanos,
+        boolean tellCommit,
         long snapshotEvery,
         long members,
         long learners,
@@ -76,6 +80,8 @@ record RaftSettings(
                 settings.has("separate-heartbeats") && settings.flag("separate-heartbeats"),
                 settings.flag("pre-vote"),
                 settings.flag("check-quorum"),
+                settings.has("step-down-after") ? settings.duration("step-down-after") : 0,
+                settings.has("tell-commit") && settings.flag("tell-commit"),
                 settings.number("snapshot-every"),
                 settings.number("members"),
                 number(settings, "learners"),

@@ -74,8 +74,12 @@ final class Replication {
             boolean isNew = reply.index() > follower.matchIndex();
             follower.matches(reply.index());
             follower.nextIndex = Math.max(follower.nextIndex, follower.matchIndex() + 1);
-            if (follower.matchIndex() > server.commitIndex()) {
+            long committed = server.commitIndex();
+            if (follower.matchIndex() > committed) {
                 advanceCommit(leader, out);
+            }
+            if (server.settings.tellCommit() && server.commitIndex() > committed) {
+                broadcasts.broadcast(leader, out); // etcd-io/raft, stepLeader: bcastAppend after maybeCommit
             }
             if (isNew) {
                 broadcasts.sendMore(leader, follower, out);

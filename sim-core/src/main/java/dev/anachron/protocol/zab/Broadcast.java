@@ -34,11 +34,20 @@ final class Broadcast {
 
     void begin(Leading leading, Outbox out) {
         leading.phase = Phase.BROADCAST;
+        long phaseNanos = drawPhaseNanos();
+        leading.countedNanos = peer.nowNanos() - phaseNanos;
         peer.become(leading, out);
         out.cancelTimer(GiveUp.ONLY);
-        out.setTimer(new Heartbeat(leading.epoch), peer.settings.heartbeatNanos());
+        long heartbeatNanos = peer.settings.heartbeatNanos();
+        out.setTimer(new Heartbeat(leading.epoch), heartbeatNanos - phaseNanos % Math.max(1, heartbeatNanos));
         peer.commit(acknowledged(leading), out);
         tellCommitted(leading, out);
+    }
+
+    /** A real fault may strike at any point of a tick, so ticks must not be in step with the times of a scenario. */
+    private long drawPhaseNanos() {
+        long tickNanos = peer.settings.tickNanos();
+        return tickNanos == 0 ? 0 : peer.context.random().nextLong(tickNanos);
     }
 
     /** Step l.3.1. A retried request does not become a second transaction. */
@@ -117,8 +126,7 @@ final class Broadcast {
         if (!(peer.role() instanceof Leading leading) || heartbeat.epoch() != leading.epoch) {
             return;
         }
-        long sinceNanos = peer.nowNanos() - peer.settings.syncLimitNanos();
-        if (1 + leading.heardSince(sinceNanos) < peer.context.majority()) {
+        if (hasLostQuorum(leading)) {
             peer.reasons.stepsDown(out);
             peer.look(out);
             return;
@@ -131,6 +139,16 @@ final class Broadcast {
         out.setTimer(heartbeat, peer.settings.heartbeatNanos());
     }
 
+    /** Leader.lead pings twice in a tick, and counts once. */
+    private boolean hasLostQuorum(Leading leading) {
+        long nowNanos = peer.nowNanos();
+        if (nowNanos - leading.countedNanos < peer.settings.tickNanos()) {
+            return false;
+        }
+        leading.countedNanos = nowNanos;
+        return 1 + leading.heardSince(nowNanos - peer.settings.syncLimitNanos()) < peer.context.majority();
+    }
+
     // Followers
 
     /** Step f.3.2. */
@@ -139,6 +157,9 @@ final class Broadcast {
         if (!peer.follows(from, transaction.zxid().epoch())) {
             peer.reasons.refusesToFollow(from, transaction.zxid().epoch(), out);
             return;
+        }
+        if (peer.settings.connections()) {
+            peer.setGiveUpTimer(out); // the limit is the time-out of a read from the socket
         }
         if (transaction.zxid().equals(next())) {
             peer.accept(transaction, out);

@@ -43,6 +43,15 @@ final class Election {
         }
     }
 
+    /** Follower.followLeader ends with its socket. A leader notices a lost quorum at its next count. */
+    void onConnectionClosed(NodeId from, Outbox out) {
+        if (peer.role() instanceof Following following && following.leader().equals(from)) {
+            peer.look(out);
+        } else if (peer.role() instanceof Leading leading) {
+            leading.followers.remove(from);
+        }
+    }
+
     /** Whether its leader no longer leads, or never did. */
     private boolean isLeft(NodeId from, Vote vote) {
         return peer.role() instanceof Following following

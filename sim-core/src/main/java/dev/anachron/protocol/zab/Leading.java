@@ -30,6 +30,8 @@ final class Leading implements Role {
     /** The epoch that it proposes and then leads; 0 before a quorum has reported its epochs. */
     long epoch;
 
+    /** When it last counted its quorum. */
+    long countedNanos;
     /** By follower, the latest epoch that it has accepted (CEPOCH). */
     final Map<NodeId, Long> accepted = new LinkedHashMap<>();
 

@@ -1,5 +1,6 @@
 package dev.anachron.protocol.zab;
 
+import dev.anachron.spi.ConnectionClosed;
 import dev.anachron.base.NodeId;
 import dev.anachron.protocol.zab.ZabMessage.Ack;
 import dev.anachron.protocol.zab.ZabMessage.AckEpoch;
@@ -86,6 +87,8 @@ final class ZabNode implements Node {
             discovery.onAckEpoch(from, ack, out);
         } else if (message instanceof Notification notification) {
             election.onNotification(from, notification, out);
+        } else if (message instanceof ConnectionClosed) {
+            election.onConnectionClosed(from, out);
         }
         requests.answerDelivered(out);
         sessions.closeUnserved(out);
@@ -107,6 +110,11 @@ final class ZabNode implements Node {
         }
         requests.answerDelivered(out);
         sessions.closeUnserved(out);
+    }
+
+    @Override
+    public boolean watchesConnections() {
+        return peer.settings.connections();
     }
 
     @Override

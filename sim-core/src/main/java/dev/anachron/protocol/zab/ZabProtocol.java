@@ -1,5 +1,6 @@
 package dev.anachron.protocol.zab;
 
+import dev.anachron.spi.ConnectionClosed;
 import dev.anachron.base.ZnodeRequest;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
@@ -29,6 +30,12 @@ public final class ZabProtocol implements Protocol {
                     "200ms",
                     "A follower that hears no leader for this long, or a leader that hears no quorum, starts an"
                             + " election."),
+            Setting.flag(
+                            "connections",
+                            "false",
+                            "Whether nodes watch their connections, as ZooKeeper does. A crash closes them, so that"
+                                    + " followers elect at once, and any message of the leader restarts 'sync-limit'.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.duration(
                     "finalize-wait",
                     "20ms",
@@ -46,6 +53,12 @@ public final class ZabProtocol implements Protocol {
                     .needing(Requirement.command(
                             ZnodeRequest.class,
                             "a client with a session, for example workload: election")),
+            Setting.duration(
+                            "tick",
+                            "",
+                            "ZooKeeper's tickTime. With it, a leader counts its quorum only once in a tick, and a"
+                                    + " 'session-timeout' is raised to 2 ticks or lowered to 20.")
+                    .needing(Requirement.SEVERAL_NODES.or(Requirement.above(SESSION_TIMEOUT, 0))),
             Setting.names(
                     "bugs",
                     Arrays.stream(Bug.values()).map(Bug::text).toList(),
@@ -84,7 +97,7 @@ public final class ZabProtocol implements Protocol {
 
     @Override
     public List<Class<? extends Message>> messages() {
-        return List.of(ZabMessage.class, SessionMessage.class);
+        return List.of(ZabMessage.class, SessionMessage.class, ConnectionClosed.class);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.anachron.protocol.zab;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 
@@ -10,6 +11,8 @@ import java.util.Set;
  *
  * @param heartbeatNanos between two pings of a leader
  * @param syncLimitNanos how long a leader or its quorum may be silent
+ * @param connections whether nodes watch their connections
+ * @param tickNanos the least time between two counts of a leader's quorum
  * @param finalizeWaitNanos how long a node that sees a quorum waits for a better vote
  * @param epochSize how many transactions an epoch has numbers for
  * @param sessionTimeoutNanos the silence after which a client's session ends; 0 if there are no sessions
@@ -18,6 +21,8 @@ import java.util.Set;
 record ZabSettings(
         long heartbeatNanos,
         long syncLimitNanos,
+        boolean connections,
+        long tickNanos,
         long finalizeWaitNanos,
         long epochSize,
         long sessionTimeoutNanos,
@@ -26,11 +31,25 @@ record ZabSettings(
         return new ZabSettings(
                 settings.duration("heartbeat"),
                 settings.duration("sync-limit"),
+                settings.has("connections") && settings.flag("connections"),
+                tickNanos(settings),
                 settings.duration("finalize-wait"),
                 settings.has("epoch-size") ? settings.number("epoch-size") : Long.MAX_VALUE,
-                settings.has(ZabProtocol.SESSION_TIMEOUT)
-                        ? settings.duration(ZabProtocol.SESSION_TIMEOUT)
-                        : 0,
+                settings.has(ZabProtocol.SESSION_TIMEOUT) ? negotiated(settings) : 0,
                 Spelling.constants(Bug.class, settings.names("bugs")));
+    }
+
+    private static long tickNanos(Settings settings) {
+        return settings.has("tick") ? settings.duration("tick") : 0;
+    }
+
+    /** Programmer's guide, ZooKeeper sessions: a server grants between 2 and 20 ticks. */
+    private static long negotiated(Settings settings) {
+        long asked = settings.duration(ZabProtocol.SESSION_TIMEOUT);
+        long tick = tickNanos(settings);
+        if (tick == 0) {
+            return asked;
+        }
+        return asked / 20 >= tick ? 20 * tick : Math.max(asked, SimTime.plus(tick, tick));
     }
 }

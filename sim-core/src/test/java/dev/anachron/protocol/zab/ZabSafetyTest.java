@@ -94,6 +94,14 @@ class ZabSafetyTest {
         assertThat(broken(seed -> RandomFaults.crashes(five().fifo(), seed))).isEmpty();
     }
 
+    /** A closed connection may be reported late, twice or never. */
+    @Example
+    void norDoConnectionsThatClose() {
+        assertThat(broken(seed -> RandomFaults.onto(
+                        three().set("connections", true).set("tick", SimTime.millis(100)), seed)))
+                .isEmpty();
+    }
+
     /** It relies on order to be fast, not to be safe: messages are lost, doubled and overtaken. */
     @Example
     void norDoLinksThatKeepNoOrder() {

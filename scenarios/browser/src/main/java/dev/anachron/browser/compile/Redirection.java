@@ -50,6 +50,7 @@ public final class Redirection implements TeaVMPlugin, ClassHolderTransformer {
             "systems/lab-store.yaml",
             "systems/mongodb.yaml",
             "systems/postgresql.yaml",
+            "systems/redis.yaml",
             "systems/riak.yaml",
             "systems/spanner.yaml",
             "systems/zookeeper.yaml");

@@ -1,0 +1,37 @@
+package dev.anachron.run.replay;
+
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.FailureMode;
+import dev.anachron.spi.Settings;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the corrections of Raft and ZAB that followed from comparisons with real systems. */
+final class SystemCorrections {
+    private SystemCorrections() {}
+
+    /** A sentence for each. The settings are new, so a scenario of an earlier release has them from its profile. */
+    static List<String> of(Setup setup) {
+        String protocol = setup.cluster().protocol().name();
+        Settings settings = setup.cluster().settings();
+        List<String> sentences = new ArrayList<>();
+        if (protocol.equals("raft") && settings.has("tell-commit") && settings.flag("tell-commit")) {
+            sentences.add("a leader of etcd now tells its followers of a commit at once; in earlier releases they learnt of it with its next message");
+        }
+        if (protocol.equals("raft") && settings.has("step-down-after")) {
+            sentences.add("Consul now has pre-vote, and its leader steps down after 'step-down-after'; in earlier releases it went on for longer");
+        }
+        if (protocol.equals("raft") && addsServers(setup)) {
+            sentences.add("a leader now gives up adding a server that makes no progress; in earlier releases it waited for ever");
+        }
+        if (protocol.equals("zab") && settings.has("tick")) {
+            sentences.add("ZooKeeper now notices a crash at once, counts in ticks, and its clients wait a second before they ask again; earlier releases had none of these");
+        }
+        return sentences;
+    }
+
+    private static boolean addsServers(Setup setup) {
+        return setup.faults().stream()
+                .anyMatch(planned -> planned.fault().failureModes().contains(FailureMode.RECONFIGURATION));
+    }
+}
