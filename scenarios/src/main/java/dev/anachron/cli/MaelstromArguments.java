@@ -221,6 +221,10 @@ final class MaelstromArguments {
         return word;
     }
 
+    private void within(String option, long number, long least, long most) {
+        within(option, (double) number, (double) least, (double) most);
+    }
+
     private void within(String option, double number, double least, double most) {
         if (!(number >= least && number <= most)) {
             throw wrong(option + " is " + text(number) + "; expected " + text(least) + " to "

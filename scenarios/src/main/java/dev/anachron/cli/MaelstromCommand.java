@@ -121,6 +121,7 @@ final class MaelstromCommand implements Callable<Integer> {
     boolean[] switches = new boolean[0];
 
     @Option(names = "--nodes-file", hidden = true)
+    @SuppressWarnings("DoNotCallSuggester") // picocli calls it
     void nodesFile(String file) {
         throw wrong("--nodes-file is not supported; expected --node-count, or the names in " + file
                 + " after --nodes");
