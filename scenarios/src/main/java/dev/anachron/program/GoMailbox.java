@@ -41,7 +41,8 @@ final class GoMailbox {
     }
 
     /** Waits a moment for {@link #isIdle}. A sleep would take longer than most messages. */
-    @SuppressWarnings("ThreadPriorityCheck") // the program may need this core, and only speed depends on it
+    @SuppressWarnings(
+            "ThreadPriorityCheck") // the program may need this core, and only speed depends on it
     boolean becomesIdle() {
         long since = System.nanoTime();
         while (!isIdle()) {

@@ -19,7 +19,12 @@ class SystemModelsTest {
     private static Run run(String yaml, long seed) throws InvalidScenarioException {
         Source source = new Source("s.yaml", "name: s\n" + yaml);
         return Simulation.run(
-                ScenarioLoader.load(source, Overrides.NONE).scenario().variants().get(0).setup(), seed);
+                ScenarioLoader.load(source, Overrides.NONE)
+                        .scenario()
+                        .variants()
+                        .get(0)
+                        .setup(),
+                seed);
     }
 
     private static List<Noted> roles(Run run, boolean leading, long afterMillis) {
@@ -37,7 +42,8 @@ class SystemModelsTest {
         { at: 4s, partition: [[leader], [others]] }                                      | 10000 | 10300
         { at: 4s, partition: [[leader], [others]] }, { at: 5s, crash: n3 }               | 10000 | 10300
         """)
-    void zooKeeperNoticesOnlyAClosedConnectionAtOnce(String faults, long fromMillis, long toMillis) throws Exception {
+    void zooKeeperNoticesOnlyAClosedConnectionAtOnce(String faults, long fromMillis, long toMillis)
+            throws Exception {
         Run run = run("""
             duration: 16s
             cluster: { system: zookeeper, nodes: 3 }
@@ -51,20 +57,24 @@ class SystemModelsTest {
 
     @ParameterizedTest
     @CsvSource({"1s, 2500ms, false", "1s, 7s, true", "5m, 35s, false", "5m, 45s, true"})
-    void zooKeeperGrantsSessionsOfTwoToTwentyTicks(String asked, String pause, boolean ends) throws Exception {
+    void zooKeeperGrantsSessionsOfTwoToTwentyTicks(String asked, String pause, boolean ends)
+            throws Exception {
         Run run = run("""
             duration: 50s
             cluster: { system: zookeeper, nodes: 3, settings: { session-timeout: %s } }
             clients: [{ name: c, count: 2, workload: election }]
             faults: [{ at: 1s, for: %s, pause: c1 }]
             """.formatted(asked, pause), 1);
-        assertThat(run.trace().of(Noted.class).anyMatch(noted -> noted.fact() instanceof Fact.SessionEnds))
+        assertThat(run.trace()
+                        .of(Noted.class)
+                        .anyMatch(noted -> noted.fact() instanceof Fact.SessionEnds))
                 .isEqualTo(ends);
     }
 
     @ParameterizedTest
     @CsvSource({"true, 1", "false, 0"})
-    void aFollowerOfEtcdHasAWriteSoonAfterItsAcknowledgement(boolean tellCommit, int fresh) throws Exception {
+    void aFollowerOfEtcdHasAWriteSoonAfterItsAcknowledgement(boolean tellCommit, int fresh)
+            throws Exception {
         Run run = run("""
             duration: 4s
             cluster: { system: etcd, nodes: 3, settings: %s }
@@ -76,7 +86,8 @@ class SystemModelsTest {
             faults: [{ at: 10ms, timeout: n1 }]
             """.formatted(tellCommit ? "{}" : "{ tell-commit: false }"), 1);
         assertThat(run.history().operations())
-                .filteredOn(one -> one.isRead() && one.ok() && one.value().text().equals("1"))
+                .filteredOn(
+                        one -> one.isRead() && one.ok() && one.value().text().equals("1"))
                 .hasSize(fresh);
     }
 
@@ -101,7 +112,11 @@ class SystemModelsTest {
             clients: [{ name: near, sees: m, workload: { register: { reads: 0% } }, think: 20ms }]
             faults: [{ at: 4s, for: 6s, partition: [[m], [others]] }]
             """, 1);
-        assertThat(run.history().operations().stream().filter(Operation::ok).mapToLong(Operation::returnedNanos).max().orElseThrow())
+        assertThat(run.history().operations().stream()
+                        .filter(Operation::ok)
+                        .mapToLong(Operation::returnedNanos)
+                        .max()
+                        .orElseThrow())
                 .isBetween(SimTime.millis(19_950), SimTime.seconds(21));
     }
 

@@ -1,11 +1,10 @@
 package dev.anachron.load;
 
-import dev.anachron.load.yaml.Fields;
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.load.section.Consistency;
 import dev.anachron.load.systems.SystemProfile;
+import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Place;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -40,9 +40,12 @@ class SystemsReferenceTest {
                 "nodes: 6 }` stands for the protocol and the settings below, `consistency: LOCAL_QUORUM` for");
         line(
                 "what it is here; what a scenario says itself comes first ([cluster.md](cluster.md#systems)).");
-        line("A profile is a model: each says what it leaves out, and whether it was measured against the real system.");
-        line("Figures are medians, with the range of the runs or of ten seeds in brackets. The real servers ran on loopback,");
-        line("on two shared x86-64 cores. Failover is the time from the fault until a write succeeds again.");
+        line(
+                "A profile is a model: each says what it leaves out, and whether it was measured against the real system.");
+        line(
+                "Figures are medians, with the range of the runs or of ten seeds in brackets. The real servers ran on loopback,");
+        line(
+                "on two shared x86-64 cores. Failover is the time from the fault until a write succeeds again.");
         SystemProfile.NAMES.forEach(this::system);
         if ("rewrite".equals(System.getProperty("anachron.golden"))) {
             Files.writeString(PAGE, page, StandardCharsets.UTF_8);

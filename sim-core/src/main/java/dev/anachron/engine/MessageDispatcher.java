@@ -1,7 +1,5 @@
 package dev.anachron.engine;
 
-import dev.anachron.trace.TraceEvent;
-import dev.anachron.spi.ConnectionClosed;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.network.Envelope;
@@ -10,9 +8,11 @@ import dev.anachron.network.Flight;
 import dev.anachron.network.Link;
 import dev.anachron.network.LinkRule;
 import dev.anachron.network.Network;
+import dev.anachron.spi.ConnectionClosed;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.Disturbance.Effect;
+import dev.anachron.trace.TraceEvent;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +106,10 @@ final class MessageDispatcher implements Network.Carrier {
     void closeConnections() {
         for (NodeId id : kernel.parties()) {
             Route route = routes[slotOf(id)];
-            if (route != null && route.to != from && route.to.isUp() && route.to.node().watchesConnections()) {
+            if (route != null
+                    && route.to != from
+                    && route.to.isUp()
+                    && route.to.node().watchesConnections()) {
                 recorder.causedBy(TraceEvent.NO_INPUT);
                 send(id, new ConnectionClosed(), 0);
             }

@@ -112,7 +112,13 @@ public final class Regression {
                 same,
                 parting,
                 changed(variant, now.verdicts()),
-                same ? List.of() : Corrections.of(now.run(), parting));
+                same ? List.of() : corrections(now, parting));
+    }
+
+    private static List<String> corrections(Judged now, Optional<TraceDivergence> parting) {
+        List<String> all = new ArrayList<>(Corrections.of(now.run(), parting));
+        all.addAll(SystemCorrections.of(now.variant().setup()));
+        return all;
     }
 
     /** The changed verdicts. Checkers that did not exist then are left out. */

@@ -3,6 +3,7 @@ package dev.anachron.run.replay;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Settings;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,23 +16,30 @@ final class SystemCorrections {
         String protocol = setup.cluster().protocol().name();
         Settings settings = setup.cluster().settings();
         List<String> sentences = new ArrayList<>();
-        if (protocol.equals("raft") && settings.has("tell-commit") && settings.flag("tell-commit")) {
-            sentences.add("a leader of etcd now tells its followers of a commit at once; in earlier releases they learnt of it with its next message");
+        if (protocol.equals("raft")
+                && settings.has("tell-commit")
+                && settings.flag("tell-commit")) {
+            sentences.add(
+                    "a leader of etcd now tells its followers of a commit at once; in earlier releases they learnt of it with its next message");
         }
         if (protocol.equals("raft") && settings.has("step-down-after")) {
-            sentences.add("Consul now has pre-vote, and its leader steps down after 'step-down-after'; in earlier releases it went on for longer");
+            sentences.add(
+                    "Consul now has pre-vote, and its leader steps down after 'step-down-after'; in earlier releases it went on for longer");
         }
         if (protocol.equals("raft") && addsServers(setup)) {
-            sentences.add("a leader now gives up adding a server that makes no progress; in earlier releases it waited for ever");
+            sentences.add(
+                    "a leader now gives up adding a server that makes no progress; in earlier releases it waited for ever");
         }
         if (protocol.equals("zab") && settings.has("tick")) {
-            sentences.add("ZooKeeper now notices a crash at once, counts in ticks, and its clients wait a second before they ask again; earlier releases had none of these");
+            sentences.add(
+                    "ZooKeeper now notices a crash at once, counts in ticks, and its clients wait a second before they ask again; earlier releases had none of these");
         }
         return sentences;
     }
 
     private static boolean addsServers(Setup setup) {
         return setup.faults().stream()
-                .anyMatch(planned -> planned.fault().failureModes().contains(FailureMode.RECONFIGURATION));
+                .anyMatch(planned ->
+                        planned.fault().failureModes().contains(FailureMode.RECONFIGURATION));
     }
 }

@@ -99,7 +99,10 @@ final class Membership {
         if (progress.stalledNanos(server.nowNanos()) <= server.settings.maxElectionNanos()) {
             return false;
         }
-        out.refuses(node, to -> to.value("it had made no progress for an election timeout while it was being added"));
+        out.refuses(
+                node,
+                to -> to.value(
+                        "it had made no progress for an election timeout while it was being added"));
         progress.forgetStall();
         leader.forget(node);
         return true;
@@ -130,7 +133,8 @@ final class Membership {
                 leader.teach(node, server.log.lastIndex());
                 broadcasts.sendNext(leader, node, out);
             }
-            if (!server.isMember(node) && !server.rules.mayAdd(broadcasts.hasCaughtUp(leader, node))) {
+            if (!server.isMember(node)
+                    && !server.rules.mayAdd(broadcasts.hasCaughtUp(leader, node))) {
                 ready = false;
                 if (givesUp(leader, node, out)) {
                     leader.changes.removeIf(change -> change.node().equals(node));

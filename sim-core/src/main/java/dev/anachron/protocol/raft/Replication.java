@@ -79,7 +79,8 @@ final class Replication {
                 advanceCommit(leader, out);
             }
             if (server.settings.tellCommit() && server.commitIndex() > committed) {
-                broadcasts.broadcast(leader, out); // etcd-io/raft, stepLeader: bcastAppend after maybeCommit
+                broadcasts.broadcast(
+                        leader, out); // etcd-io/raft, stepLeader: bcastAppend after maybeCommit
             }
             if (isNew) {
                 broadcasts.sendMore(leader, follower, out);

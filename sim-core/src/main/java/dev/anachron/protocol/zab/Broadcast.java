@@ -39,7 +39,9 @@ final class Broadcast {
         peer.become(leading, out);
         out.cancelTimer(GiveUp.ONLY);
         long heartbeatNanos = peer.settings.heartbeatNanos();
-        out.setTimer(new Heartbeat(leading.epoch), heartbeatNanos - phaseNanos % Math.max(1, heartbeatNanos));
+        out.setTimer(
+                new Heartbeat(leading.epoch),
+                heartbeatNanos - phaseNanos % Math.max(1, heartbeatNanos));
         peer.commit(acknowledged(leading), out);
         tellCommitted(leading, out);
     }
@@ -146,7 +148,8 @@ final class Broadcast {
             return false;
         }
         leading.countedNanos = nowNanos;
-        return 1 + leading.heardSince(nowNanos - peer.settings.syncLimitNanos()) < peer.context.majority();
+        return 1 + leading.heardSince(nowNanos - peer.settings.syncLimitNanos())
+                < peer.context.majority();
     }
 
     // Followers

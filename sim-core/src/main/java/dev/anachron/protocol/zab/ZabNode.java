@@ -1,6 +1,5 @@
 package dev.anachron.protocol.zab;
 
-import dev.anachron.spi.ConnectionClosed;
 import dev.anachron.base.NodeId;
 import dev.anachron.protocol.zab.ZabMessage.Ack;
 import dev.anachron.protocol.zab.ZabMessage.AckEpoch;
@@ -20,6 +19,7 @@ import dev.anachron.protocol.zab.ZabTimer.GiveUp;
 import dev.anachron.protocol.zab.ZabTimer.Heartbeat;
 import dev.anachron.protocol.zab.ZabTimer.Reconnect;
 import dev.anachron.protocol.zab.ZabTimer.WriteBehind;
+import dev.anachron.spi.ConnectionClosed;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;

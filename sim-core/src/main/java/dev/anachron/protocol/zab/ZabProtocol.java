@@ -1,7 +1,7 @@
 package dev.anachron.protocol.zab;
 
-import dev.anachron.spi.ConnectionClosed;
 import dev.anachron.base.ZnodeRequest;
+import dev.anachron.spi.ConnectionClosed;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.KeptPromises;

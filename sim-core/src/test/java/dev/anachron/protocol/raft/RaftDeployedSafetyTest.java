@@ -76,7 +76,9 @@ class RaftDeployedSafetyTest {
                                     .set("pre-vote", random.chance(0.5))
                                     .set("check-quorum", random.chance(0.5))
                                     .set("tell-commit", seed % 2 == 0)
-                                    .set("step-down-after", SimTime.millis(seed % 3 == 0 ? 120 : 0)),
+                                    .set(
+                                            "step-down-after",
+                                            SimTime.millis(seed % 3 == 0 ? 120 : 0)),
                             random)
                     .latency(Latency.exponential(SimTime.millis(4), SimTime.millis(1)))
                     .seconds(4)
