@@ -2,6 +2,8 @@ package dev.anachron.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.LogRequest;
 import dev.anachron.fault.Faults;
 import dev.anachron.load.Vocabulary;
 import dev.anachron.protocol.Protocols;
@@ -20,6 +22,10 @@ class GeneratorCoverageTest {
     /** These scenarios have the rarest words. If the generator changes, the test only takes longer. */
     private static final int[] FIRST = {843, 935, 1093, 1461, 1612, 2573, 12414};
 
+    /** Only programs serve these, and a scenario cannot name a program. MaelstromTest runs their workloads. */
+    private static final List<String> FOR_PROGRAMS =
+            List.of("unique-ids", "generate", "kafka", "poll", "commit-offsets", "list-offsets");
+
     private final Set<String> missing = new TreeSet<>(Vocabulary.SYSTEMS);
 
     @Test
@@ -28,6 +34,11 @@ class GeneratorCoverageTest {
         Protocols.ALL.forEach(protocol -> declare(protocol.name(), protocol.settings()));
         Faults.ALL.forEach(fault -> declare(fault.name(), fault.settings()));
         Workloads.ALL.forEach(workload -> declare(workload.name(), workload.settings()));
+        assertThat(Protocols.ALL)
+                .as("protocols that serve what is left to programs")
+                .noneMatch(one -> one.serves(Command.Generate.class))
+                .noneMatch(one -> one.serves(LogRequest.class));
+        FOR_PROGRAMS.forEach(missing::remove);
         IntStream.concat(IntStream.of(FIRST), IntStream.rangeClosed(1, SCENARIOS_AT_MOST))
                 .takeWhile(number -> !missing.isEmpty())
                 .mapToObj(ScenarioGenerator::numbered)
