@@ -167,7 +167,13 @@ final class CopyAuditor {
             return (there.entry().equals(change.version()) || change.version().epoch() == 0)
                     && there.content().equals(content(change, there));
         }
+        // An equal command that came after the answer is another change.
+        Operation told = change.operation();
+        boolean later = told != null
+                && told.ok()
+                && book.writtenNanos.getOrDefault(change.version(), 0L) > told.returnedNanos();
         return book.versions.contains(change.version())
+                && !later
                 && (command == null || command.equals(book.commands.get(change.version())));
     }
 

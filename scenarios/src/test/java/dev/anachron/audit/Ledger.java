@@ -49,6 +49,8 @@ final class Ledger {
         final Set<Version> merged = new TreeSet<>();
         /** The command of each version when it stored it. */
         final Map<Version, Command> commands = new TreeMap<>();
+        /** When the write was made that it stored under each version. */
+        final Map<Version, Long> writtenNanos = new TreeMap<>();
 
         /** Its versions, on its disk if it is down. */
         Stream<Version> held() {
@@ -77,6 +79,8 @@ final class Ledger {
     private final Map<NodeId, Book> books = new TreeMap<>();
     /** The latest write of each version. */
     private final Map<Version, Command> writes = new LinkedHashMap<>();
+
+    private final Map<Version, Long> writtenNanos = new LinkedHashMap<>();
 
     /** As it was when these events were over. */
     static Ledger upTo(Trace trace, Predicate<TraceEvent> isOver) {
@@ -133,6 +137,9 @@ final class Ledger {
             take(changed.change(), of(changed.node()));
             changed.notes().forEach(this::take);
         } else if (event instanceof Noted noted) {
+            if (noted.fact() instanceof Fact.Written written) {
+                writtenNanos.put(written.version(), noted.atNanos());
+            }
             take(noted.fact(), of(noted.node()));
         }
     }
@@ -198,6 +205,8 @@ final class Ledger {
             book.versions.add(stored.version());
             book.merged.add(stored.version());
             book.commands.put(stored.version(), writes.get(stored.version()));
+            book.writtenNanos.put(
+                    stored.version(), writtenNanos.getOrDefault(stored.version(), 0L));
         }
     }
 
