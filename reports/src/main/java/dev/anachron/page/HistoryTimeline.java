@@ -4,7 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.staleness.ObservedLosses;
+import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
@@ -71,7 +71,7 @@ final class HistoryTimeline {
         }
         if (Findings.number(judged, "lost-writes") > 0) {
             // A sum does not show which additions it lacks.
-            ObservedLosses.of(judged.dossier()).orElse(List.of()).stream()
+            Durability.lost(judged.dossier()).stream()
                     .filter(one -> !(one.command() instanceof Command.Add))
                     .forEach(one -> wrong.add(one.id()));
         }

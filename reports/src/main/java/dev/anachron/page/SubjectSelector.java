@@ -2,11 +2,11 @@ package dev.anachron.page;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
+import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.measure.Outages.Outage;
-import dev.anachron.check.measure.UnavailableFor;
+import dev.anachron.check.measure.Outages;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.summary.PictureSubject;
 import dev.anachron.picture.view.summary.PictureSubject.Feat;
@@ -128,10 +128,10 @@ public final class SubjectSelector {
 
     static PictureSubject wholeRun(Judged judged, Subject subject) {
         List<Silence> all = new ArrayList<>();
-        var waits = UnavailableFor.waits(judged.dossier());
+        var waits = Outages.of(judged.dossier()).byClient();
         long longest = waits.values().stream()
                 .flatMap(List::stream)
-                .mapToLong(Outage::nanos)
+                .mapToLong(Interval::nanos)
                 .max()
                 .orElse(0);
         waits.forEach((client, own) -> longest(own, longest / FEW)
@@ -143,11 +143,11 @@ public final class SubjectSelector {
     }
 
     /** The longest waits of a client that do not overlap. */
-    private static List<Outage> longest(List<Outage> waits, long leastNanos) {
-        List<Outage> kept = new ArrayList<>();
+    private static List<Interval> longest(List<Interval> waits, long leastNanos) {
+        List<Interval> kept = new ArrayList<>();
         waits.stream()
                 .filter(wait -> wait.nanos() >= Math.max(SILENCE_NANOS, leastNanos))
-                .sorted(Comparator.comparing(Outage::nanos).reversed())
+                .sorted(Comparator.comparing(Interval::nanos).reversed())
                 .filter(wait -> kept.stream()
                         .noneMatch(other -> wait.fromNanos() < other.toNanos()
                                 && other.fromNanos() < wait.toNanos()))

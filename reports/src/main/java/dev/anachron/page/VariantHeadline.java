@@ -1,10 +1,11 @@
 package dev.anachron.page;
 
 import dev.anachron.base.Digits;
+import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.measure.Outages.Outage;
-import dev.anachron.check.measure.UnavailableFor;
+import dev.anachron.check.measure.Outages;
+import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.summary.PictureSubject.Kind;
 import dev.anachron.report.Judged;
@@ -90,7 +91,7 @@ public record VariantHeadline(String value, String what, String but, String styl
         Subject asked = subject.in(judged);
         VariantHeadline mark = bare(judged, asked);
         Optional<Harm> harm = besides(judged, asked, mark);
-        String other = harm.map(one -> words(judged, one)).orElse("");
+        String other = harm.map(one -> words(judged, one)).orElseGet(() -> readOnly(judged, asked));
         if (mark.wrong()) {
             return other.isEmpty()
                     ? mark
@@ -110,6 +111,19 @@ public record VariantHeadline(String value, String what, String but, String styl
         return mark.but(
                 other.isEmpty() ? cost : cost.isEmpty() || meant ? other : other + " and " + cost,
                 GOOD);
+    }
+
+    /** Answered reads can make a store look available that took no writes for much longer. */
+    private static String readOnly(Judged judged, Subject asked) {
+        boolean aboutAnswers =
+                List.of("availability", "unavailable-for", Subject.OUTCOME).contains(asked.name());
+        return WriteOutage.longest(judged.dossier())
+                .map(outage -> outage.time().nanos())
+                .filter(nanos -> aboutAnswers
+                        && SimTime.toMillis(nanos)
+                                >= 2 * Findings.number(judged, "unavailable-for"))
+                .map(nanos -> "only reads for " + Texts.span(nanos))
+                .orElse("");
     }
 
     /** The harm that a mark does not mention. Beside an error, only lasting harm is worth the room. */
@@ -170,14 +184,14 @@ public record VariantHeadline(String value, String what, String but, String styl
         }
         long started = startedNanos(judged);
         var stops = judged.dossier().timeline().stops();
-        return UnavailableFor.waits(judged.dossier()).entrySet().stream()
+        return Outages.of(judged.dossier()).byClient().entrySet().stream()
                 .flatMap(client -> client.getValue().stream()
                         .filter(wait -> wait.fromNanos() >= started)
                         .filter(wait -> stops.stream()
                                 .noneMatch(stop -> stop.began().node().equals(client.getKey())
                                         && stop.fromNanos() < wait.toNanos()
                                         && wait.fromNanos() < stop.toNanos())))
-                .mapToLong(Outage::nanos)
+                .mapToLong(Interval::nanos)
                 .max()
                 .orElse(0);
     }

@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.engine.Run;
 import dev.anachron.history.History;
@@ -330,6 +331,8 @@ public record VariantView(
         if (!transactions && Staleness.isKnown(judged.dossier())) {
             story.add(reads(Answers.of(judged)));
         }
+        WriteOutage.longest(judged.dossier())
+                .ifPresent(outage -> story.add(Texts.sentence(outage.text())));
         return story;
     }
 

@@ -3,8 +3,7 @@ package dev.anachron.report;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.measure.Outages;
-import dev.anachron.check.measure.Outages.Outage;
+import dev.anachron.check.measure.AvailableShare;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.engine.Run.Gripped;
 import dev.anachron.history.Operation;
@@ -153,24 +152,13 @@ public record Sides(long atNanos, long untilNanos, List<Side> sides) {
             Judged judged, List<NodeId> nodes, List<Operation> sent, long from, long until) {
         List<NodeId> clients =
                 sent.stream().map(Operation::client).distinct().sorted().toList();
-        double silent = clients.stream()
-                .flatMap(client ->
-                        Outages.of(judged.dossier())
-                                .byClient()
-                                .getOrDefault(client, List.of())
-                                .stream())
-                .mapToDouble(outage -> within(outage, from, until))
-                .sum();
+
         return new Side(
                 nodes.stream().map(NodeId::name).toList(),
                 clients.stream().map(NodeId::name).toList(),
-                Math.max(0, 1 - silent / ((double) clients.size() * (until - from))),
+                new AvailableShare(judged.dossier(), clients::contains).between(from, until),
                 answered(sent, true),
                 answered(sent, false));
-    }
-
-    private static long within(Outage outage, long from, long until) {
-        return Math.max(0, Math.min(outage.toNanos(), until) - Math.max(outage.fromNanos(), from));
     }
 
     private static Answered answered(List<Operation> sent, boolean reads) {

@@ -2,6 +2,7 @@ package dev.anachron.result;
 
 import dev.anachron.base.Digits;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
@@ -140,6 +141,12 @@ public final class ResultJson {
             node.set("odds", odds(judged.odds()));
         }
         node.set("requests", requests(judged));
+        WriteOutage.longest(judged.dossier()).ifPresent(outage -> {
+            JsonObject readOnly = node.putObject("readOnly");
+            readOnly.put("client", outage.client().name());
+            readOnly.put("fromMillis", Digits.millis(outage.time().fromNanos()));
+            readOnly.put("untilMillis", Digits.millis(outage.time().toNanos()));
+        });
         return node;
     }
 

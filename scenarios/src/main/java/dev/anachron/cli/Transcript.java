@@ -5,6 +5,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.measure.FreshReads;
+import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.History;
@@ -80,7 +81,7 @@ final class Transcript {
             field("stale reads", staleReads(judged.measure("stale-reads")));
         }
         sides(judged);
-        littleDone(judged.run().history()).ifPresent(this::field);
+        warnings(judged).forEach(this::field);
         freshReads(judged);
         expectations(judged);
         published(judged);
@@ -91,8 +92,15 @@ final class Transcript {
 
     /** The warnings about a run, and the results of {@code --blame} and {@code --odds}. */
     List<Field> remarks(Judged judged) {
-        return Stream.concat(littleDone(judged.run().history()).stream(), faults(judged).stream())
-                .toList();
+        return Stream.concat(warnings(judged), faults(judged).stream()).toList();
+    }
+
+    private Stream<Field> warnings(Judged judged) {
+        return Stream.concat(
+                littleDone(judged.run().history()).stream(),
+                WriteOutage.longest(judged.dossier())
+                        .map(one -> new Field("read-only", terminal.doubtful(one.text())))
+                        .stream());
     }
 
     /** The lines about faults that had no effect, or that a violation needs. */

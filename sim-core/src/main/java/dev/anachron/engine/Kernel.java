@@ -187,7 +187,8 @@ final class Kernel implements FaultCounters {
                 others.isEmpty() ? protocol.finalState(disks.nodes()) : null,
                 causes == null ? new TreeMap<>() : causes.underWay(),
                 exceptions,
-                protocol.localMessages());
+                protocol.localMessages(),
+                loop.nowNanos());
         Trace ended = run.trace().with(aftermath);
         return run.with(causes == null ? ended : ended.with(causes.reasons(), causes.log()));
     }

@@ -15,6 +15,7 @@ import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.check.measure.EmptyReads;
 import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.check.observed.ObservedStaleness;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.staleness.CommitTimes;
 import dev.anachron.check.staleness.ReadStaleness;
@@ -83,8 +84,7 @@ public final class Explanation {
 
     /** Why an operation was answered no sooner, or not at all: the conclusion of its outage, or else what its node waited for. */
     public static List<Path> ofWait(Operation operation, Dossier run) {
-        long untilNanos =
-                Math.min(operation.returnedNanos(), run.trace().events().endNanos());
+        long untilNanos = Math.min(operation.returnedNanos(), run.trace().endNanos());
         Dossier part = run.part(Verdict.invalid(
                 "", List.of(new Evidence(operation.id(), operation.invokedNanos(), ""))));
         List<Claim> story = OutageStory.of(
@@ -292,6 +292,7 @@ public final class Explanation {
                         .thenComparingInt(Operation::id))
                 .filter(read -> !WriteOrder.of(part).leaderless()
                         || !CommitTimes.of(part).missed(read).isEmpty()
+                        || ObservedStaleness.firstMissed(read, part).isPresent()
                         || blamed.stream()
                                 .noneMatch(one -> one.ok()
                                         && !one.isRead()

@@ -5,9 +5,11 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.observed.ObservedStaleness;
 import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.staleness.CommitTimes;
+import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.LinkedHashSet;
@@ -34,6 +36,7 @@ record MissedChange(@Nullable Change change, @Nullable Value item, Conclusion co
         WriteOrder order = WriteOrder.of(part);
         List<CommitTimes.Commit> missed =
                 answer.isRead() ? CommitTimes.of(part).missed(answer) : List.of();
+        Optional<Operation> observed = ObservedStaleness.firstMissed(answer, part);
         List<Operation> earlier = blamed.stream()
                 .filter(one -> one.ok()
                         && one.precedes(answer)
@@ -54,18 +57,21 @@ record MissedChange(@Nullable Change change, @Nullable Value item, Conclusion co
         Optional<Operation> named = earlier.stream()
                 .filter(one -> !one.isRead()
                         && !one.version().equals(Version.NONE)
-                        && lacks(answer, one, missed, earlier, part))
+                        && lacks(answer, one, missed, earlier, part)
+                        && isCounted(answer, one, part))
                 .findFirst();
         if (named.isEmpty()
                 && before != null
                 && wentBack != null
-                && (older || dropped != null || missed.isEmpty())) {
+                && (older || dropped != null || (missed.isEmpty() && observed.isEmpty()))) {
             return new MissedChange(shownBy(before, dropped, history, order), dropped, wentBack);
         }
         Optional<Operation> acknowledged = named.or(() -> missed.stream()
-                .flatMap(commit -> writer(commit.entry(), commit.command(), history).stream())
-                .filter(one -> one.precedes(answer))
-                .findFirst());
+                        .flatMap(commit ->
+                                writer(commit.entry(), commit.command(), history).stream())
+                        .filter(one -> one.precedes(answer))
+                        .findFirst())
+                .or(() -> observed);
         if (acknowledged.isPresent()) {
             Operation write = acknowledged.get();
             Change change = Change.of(write);
@@ -102,6 +108,16 @@ record MissedChange(@Nullable Change change, @Nullable Value item, Conclusion co
                 isUnwritten(answer, history)
                         ? new Conclusion.Unwritten(answer.returnedNanos(), answer)
                         : new Conclusion.Unexplained(answer.returnedNanos(), answer, item));
+    }
+
+    /** Whether the measured staleness of a read reaches back to a change. A story must not claim more. */
+    private static boolean isCounted(Operation answer, Operation change, Dossier part) {
+        return !answer.isRead()
+                || Staleness.of(part).stream()
+                        .anyMatch(one -> one.read().id() == answer.id()
+                                && one.stale()
+                                && one.staleNanos()
+                                        >= answer.invokedNanos() - change.returnedNanos());
     }
 
     /** Whether an answer does not show a change that had been acknowledged: by its items, or else by the order of versions. */

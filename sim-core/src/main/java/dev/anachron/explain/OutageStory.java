@@ -230,7 +230,7 @@ final class OutageStory {
                 story.part.shard().name(),
                 seen,
                 healedNanos >= fromNanos && healedNanos <= toNanos ? healedNanos : SimTime.NEVER,
-                toNanos >= story.trace().events().endNanos()
+                toNanos >= story.trace().endNanos()
                         && story.part.history().operations().stream()
                                 .noneMatch(one -> one.ok()
                                         && one.client().equals(client)

@@ -71,6 +71,29 @@ public record Operation(
         return met || latestEffectNanos() < other.invokedNanos;
     }
 
+    /** Whether it changed something, or may have. A conditional command that answered "no" did not. */
+    public boolean mayChange() {
+        return !command.readsOnly()
+                && outcome != Outcome.FAIL
+                && !(ok() && command.conditional() && value.equals(Value.of(false)));
+    }
+
+    /** A part of this operation, such as a statement of a transaction. It has the same number and times. */
+    public Operation part(Command done, Outcome ended, Value result) {
+        return new Operation(
+                id,
+                client,
+                process,
+                done,
+                invokedNanos,
+                returnedNanos,
+                ended,
+                result,
+                version,
+                position,
+                servedBy);
+    }
+
     /** This operation at another time. */
     public Operation at(long newInvokedNanos, long newReturnedNanos) {
         return new Operation(

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param underWay by their ids, the disturbed messages that no receiver has taken up
  * @param exceptions those that crashed nodes, in the order of time
  * @param localMessages the number of messages of nodes that did not use the network
+ * @param endNanos when the run ended, which may be long after its last event; 0 if unknown
  */
 public record Aftermath(
         List<Insight> onDisks,
@@ -30,7 +31,8 @@ public record Aftermath(
         @Nullable FinalState finalState,
         SortedMap<Long, Disturbance> underWay,
         List<NodeException> exceptions,
-        long localMessages) {
+        long localMessages,
+        long endNanos) {
     /** For a run without traitors, in which all nodes were up at the end. */
     public static final Aftermath NONE = new Aftermath(List.of(), Collections.emptySortedSet());
 
@@ -46,7 +48,7 @@ public record Aftermath(
             @Nullable FinalState finalState,
             SortedMap<Long, Disturbance> underWay,
             List<NodeException> exceptions) {
-        this(onDisks, liars, finalState, underWay, exceptions, 0);
+        this(onDisks, liars, finalState, underWay, exceptions, 0, 0);
     }
 
     /** Without exceptions. */
@@ -73,6 +75,7 @@ public record Aftermath(
                 finalState,
                 underWay,
                 exceptions.stream().filter(one -> concerned.test(one.node())).toList(),
-                localMessages);
+                localMessages,
+                endNanos);
     }
 }

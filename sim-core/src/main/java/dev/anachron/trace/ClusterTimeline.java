@@ -1,5 +1,6 @@
 package dev.anachron.trace;
 
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
@@ -138,6 +139,32 @@ public final class ClusterTimeline {
     /** The time in which a node was down or paused after all events of an instant; null if it ran. */
     public @Nullable Span<ProcessChanged> stop(NodeId node, long atNanos) {
         return at(stops.getOrDefault(node, List.of()), atNanos);
+    }
+
+    /** The times in which all these nodes were down or paused, in order. */
+    public List<Interval> timesWithout(List<NodeId> nodes, long endNanos) {
+        if (!stops.keySet().containsAll(nodes)) {
+            return List.of();
+        }
+        SortedMap<Long, Integer> changes = new TreeMap<>();
+        for (NodeId node : nodes) {
+            for (Span<ProcessChanged> stop : stops.getOrDefault(node, List.of())) {
+                changes.merge(stop.fromNanos(), 1, Integer::sum);
+                changes.merge(Math.min(stop.toNanos(), endNanos), -1, Integer::sum);
+            }
+        }
+        changes.values().removeIf(change -> change == 0);
+        List<Interval> times = new ArrayList<>();
+        int stopped = 0;
+        long sinceNanos = 0;
+        for (Map.Entry<Long, Integer> change : changes.entrySet()) {
+            if (stopped == nodes.size()) {
+                times.add(new Interval(sinceNanos, change.getKey()));
+            }
+            stopped += change.getValue();
+            sinceNanos = change.getKey();
+        }
+        return times;
     }
 
     /** The strikes of faults, in the order in which they began. One that is over at once has no end. */

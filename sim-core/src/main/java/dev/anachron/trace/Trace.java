@@ -110,6 +110,11 @@ public record Trace(
         return events.of(kind);
     }
 
+    /** The end of the run. */
+    public long endNanos() {
+        return Math.max(events.endNanos(), aftermath.endNanos());
+    }
+
     /** The time of the last start or end of a fault; empty if there was none. */
     public OptionalLong lastFaultNanos() {
         return of(FaultChanged.class).mapToLong(FaultChanged::atNanos).max();

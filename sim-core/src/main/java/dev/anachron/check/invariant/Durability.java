@@ -1,13 +1,16 @@
 package dev.anachron.check.invariant;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
+import dev.anachron.check.Silence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.observed.ObservedLosses;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
@@ -15,7 +18,7 @@ import dev.anachron.spi.FinalState;
 import dev.anachron.trace.Trace;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -25,13 +28,16 @@ import java.util.List;
  * node that is down, no node keeps it for another one, and every node that still has it will
  * replace it by the log of a later epoch. Its place in the log does not matter.
  *
- * <p>Operations whose fate is not known are skipped.
+ * <p>It is also lost if {@linkplain ObservedLosses reads prove that}, whatever the nodes have noted.
  */
 public final class Durability implements Checker {
     /** A verdict names at most this many lost writes. */
     private static final int EXAMPLES = 3;
 
     private static final Question<List<Operation>> LOST = Durability::find;
+    private static final Question<List<Operation>> BY_FACTS = Durability::findByFacts;
+    private static final Question<ObservedLosses> BY_READS =
+            part -> new ObservedLosses(part, part.answer(BY_FACTS));
     private static final Question<Remains> REMAINS = Durability::remains;
     private static final Question<List<Operation>> BINDING = Durability::findBinding;
 
@@ -62,27 +68,69 @@ public final class Durability implements Checker {
 
     @Override
     public Verdict check(Dossier part) {
-        if (part.answer(REMAINS).isUnknown()) {
-            return Verdict.untested("Nothing to judge: no node noted that it applied an entry.");
-        }
-        List<Operation> lost = lost(part);
-        if (!lost.isEmpty()) {
-            Operation first = lost.get(0);
+        List<Operation> byFacts = part.answer(BY_FACTS);
+        ObservedLosses byReads = part.answer(BY_READS);
+        if (!byFacts.isEmpty()) {
+            Operation first = byFacts.get(0);
             return invalid(
-                    lost,
-                    first.text() + " was acknowledged at " + SimTime.moment(first.returnedNanos())
-                            + part.answer(REMAINS).without(first));
+                    lost(part),
+                    acknowledged(first) + part.answer(REMAINS).without(first),
+                    byFacts.stream().limit(EXAMPLES).map(Durability::evidence).toList());
+        } else if (!byReads.lost().isEmpty()) {
+            return lostByReads(byReads.lost().get(0), part);
         }
-        int kept = binding(part).size();
-        return kept == 0
-                ? Verdict.untested("Nothing to judge: no write was acknowledged.")
-                : Verdict.validFor(kept, "acknowledged write", "was kept.");
+        String doubt = byReads.doubtful().map(Durability::lacking).orElse("");
+        int kept = hasFacts(part) ? binding(part).size() : 0;
+        if (kept > 0) {
+            return Verdict.validFor(
+                    kept,
+                    "acknowledged write",
+                    "was kept."
+                            + (doubt.isEmpty()
+                                    ? ""
+                                    : " " + doubt
+                                            + ". The write survives only on a copy that did not serve this last read."));
+        } else if (!doubt.isEmpty()) {
+            return Verdict.unknown(
+                    doubt
+                            + ". Another copy may have it: read at every node, a second after the last fault.");
+        } else if (!hasWrites(part)) {
+            return Verdict.untested("Nothing to judge: no write was acknowledged.");
+        }
+        return byReads.isComplete()
+                ? Verdict.valid(
+                        "The last reads show every acknowledged write, or one that overwrote it.")
+                : Verdict.untested("Nothing to judge: no node noted that it applied an entry.");
     }
 
-    private static Verdict invalid(List<Operation> lost, String first) {
-        List<Evidence> examples = new ArrayList<>();
-        lost.stream().limit(EXAMPLES).forEach(write -> examples.add(evidence(write)));
-        if (lost.size() > EXAMPLES) {
+    private static Verdict lostByReads(ObservedLosses.Missing first, Dossier part) {
+        boolean noted = hasFacts(part)
+                && binding(part).stream()
+                        .anyMatch(one -> one.id() == first.write().id());
+        return invalid(
+                lost(part),
+                lacking(first) + ", and no later read shows it."
+                        + (noted
+                                ? " If it survives, as the nodes report, then only on a copy that no client is served from."
+                                : ""),
+                List.of(evidence(first.write()), Evidence.of(first.read())));
+    }
+
+    private static String acknowledged(Operation write) {
+        return write.text() + " was acknowledged at " + SimTime.moment(write.returnedNanos());
+    }
+
+    private static String lacking(ObservedLosses.Missing missing) {
+        Operation read = missing.read();
+        return acknowledged(missing.write()) + ", but " + read.text()
+                + (read.servedBy() == null ? "" : " from " + read.servedBy()) + " at "
+                + SimTime.moment(read.invokedNanos()) + " lacks it"
+                + (missing.write().command() instanceof Command.Add ? " or another addition" : "");
+    }
+
+    private static Verdict invalid(List<Operation> lost, String first, List<Evidence> proof) {
+        List<Evidence> examples = new ArrayList<>(proof);
+        if (lost.size() > EXAMPLES && proof.size() == EXAMPLES) {
             examples.add(new Evidence(
                     -1,
                     lost.get(EXAMPLES).returnedNanos(),
@@ -97,23 +145,45 @@ public final class Durability implements Checker {
         return run.answer(LOST);
     }
 
-    /** Whether the nodes recorded enough facts to find out which writes were lost. */
+    /** Whether facts or reads show how many writes were lost. */
     public static boolean isKnown(Dossier run) {
-        return parts(run).stream()
-                .noneMatch(part -> part.answer(REMAINS).isUnknown()
-                        && part.history().operations().stream().anyMatch(Durability::isBinding));
+        return !lost(run).isEmpty()
+                || parts(run).stream()
+                        .allMatch(part -> (hasFacts(part) && !binding(part).isEmpty())
+                                || (!part.clientsOnly() && !hasWrites(part))
+                                || part.answer(BY_READS).isComplete());
+    }
+
+    private static boolean hasWrites(Dossier part) {
+        return part.history().operations().stream()
+                .anyMatch(one -> isBinding(one) && !one.command().locks());
+    }
+
+    private static boolean hasFacts(Dossier part) {
+        return !part.clientsOnly() && !part.answer(REMAINS).isUnknown();
     }
 
     private static List<Operation> find(Dossier run) {
-        List<Operation> lost = new ArrayList<>();
+        BitSet lost = new BitSet();
         for (Dossier part : parts(run)) {
-            Remains left = part.answer(REMAINS);
-            if (!left.isUnknown()) {
-                binding(part).stream().filter(write -> !left.has(write)).forEach(lost::add);
-            }
+            part.answer(BY_FACTS).forEach(write -> lost.set(write.id()));
+            part.answer(BY_READS)
+                    .lost()
+                    .forEach(missing -> lost.set(missing.write().id()));
         }
-        lost.sort(Comparator.comparingInt(Operation::id));
-        return lost;
+        return lost.isEmpty()
+                ? List.of()
+                : run.history().operations().stream()
+                        .filter(one -> lost.get(one.id()))
+                        .toList();
+    }
+
+    private static List<Operation> findByFacts(Dossier part) {
+        if (!hasFacts(part)) {
+            return List.of();
+        }
+        Remains left = part.answer(REMAINS);
+        return binding(part).stream().filter(write -> !left.has(write)).toList();
     }
 
     private static Remains remains(Dossier part) {
@@ -124,7 +194,7 @@ public final class Durability implements Checker {
                     : new TransactionRemains(state, part.history());
         }
         WriteOrder order = WriteOrder.of(part);
-        Remains byVersions = order.leaderless()
+        Remains byVersions = order.leaderless() && !Silence.of(part)
                 ? new VersionRemains(order, part.trace())
                 : new LogRemains(part.trace());
         return state == null ? byVersions : new ValueRemains(state, part, byVersions);

@@ -1,6 +1,5 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
@@ -8,7 +7,9 @@ import dev.anachron.spi.Fact;
 import dev.anachron.trace.ByPosition;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One node's copy of a replicated log: its entries, and the state that they produced. */
@@ -50,7 +51,7 @@ final class LogCopy {
     private long leads;
 
     /** The entries that produced its final state, for the search for single changes. */
-    private record Found(Map<Described, @Nullable Command> commands, ByPosition<Version> at) {}
+    private record Found(Set<Described> contents, ByPosition<Version> at) {}
 
     private @Nullable Found found;
 
@@ -217,19 +218,14 @@ final class LogCopy {
     }
 
     boolean hasExecuted(Entry change) {
-        return executed().commands().containsKey(change.content());
-    }
-
-    /** Whether it executed the entry as an addition to a counter. */
-    boolean adds(Entry change) {
-        return executed().commands().get(change.content()) instanceof Command.Add;
+        return executed().contents().contains(change.content());
     }
 
     private Found executed() {
         if (found == null) {
-            found = new Found(new LinkedHashMap<>(), new ByPosition<>());
+            found = new Found(new LinkedHashSet<>(), new ByPosition<>());
             for (Executed one = state; one != null; one = one.before()) {
-                found.commands().put(one.apply().content(), one.apply().command());
+                found.contents().add(one.apply().content());
                 found.at()
                         .putIfAbsent(one.apply().entry().position(), one.apply().entry());
             }

@@ -92,12 +92,15 @@ final class LogRemains implements Remains {
     @Override
     public String without(Operation lost) {
         Entry change = change(lost);
-        boolean isSomewhere =
-                change != null && copies.values().stream().anyMatch(copy -> copy.has(change));
+        List<NodeId> keepers = copies.values().stream()
+                .filter(copy -> change != null && copy.has(change))
+                .map(copy -> copy.node)
+                .toList();
         return " as entry " + lost.version()
-                + (isSomewhere && leading != null
+                + (!keepers.isEmpty() && leading != null
                         ? ", but " + leading.node
-                                + ", whose log the others follow in the end, does not have it."
+                                + ", whose log the others follow in the end, does not have it. It survives only on "
+                                + NodeId.list(keepers) + "."
                         : ", and in the end no replica has it.");
     }
 
@@ -118,24 +121,16 @@ final class LogRemains implements Remains {
     }
 
     private boolean isKept(Entry change, LogCopy leading) {
+        // A leader that has lost an entry of its own epoch does not get it back from a follower.
+        if (leading.leads() == change.version().epoch() && !leading.has(change)) {
+            return false;
+        }
         for (LogCopy copy : copies.values()) {
-            if (copy.has(change)
-                    && !copy.givesUp(change, leading)
-                    && !isStranded(change, copy, leading)) {
+            if (copy.has(change) && !copy.givesUp(change, leading)) {
                 return true;
             }
         }
         return false;
-    }
-
-    /**
-     * Whether the leader has lost an entry of its own epoch, and no read will find it at this follower either. A follower
-     * executes no entry that its leader lacks, and sums on two branches of a log are never added up.
-     */
-    private static boolean isStranded(Entry change, LogCopy copy, LogCopy leading) {
-        return leading.leads() == change.version().epoch()
-                && !leading.has(change)
-                && (!copy.hasExecuted(change) || (copy.adds(change) && leading.hasAnother(change)));
     }
 
     /**

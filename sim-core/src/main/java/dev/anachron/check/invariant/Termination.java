@@ -55,7 +55,7 @@ public final class Termination implements Checker {
             return Verdict.untested("Nothing to judge: " + Agreement.NO_DECISION + ".");
         }
         long calmNanos = part.trace().lastFaultNanos().orElse(0);
-        long endNanos = part.trace().events().endNanos();
+        long endNanos = part.trace().endNanos();
         if (endNanos - calmNanos < DEADLINE_NANOS) {
             return Verdict.untested("Nothing to judge: a fault struck in the last second.");
         }

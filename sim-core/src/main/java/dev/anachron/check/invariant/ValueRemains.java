@@ -4,24 +4,21 @@ import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.observed.RequestLog;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.FinalState;
-import dev.anachron.spi.Request;
 import dev.anachron.trace.Span;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The remains of a store by its final values, where versions alone do not show what is there: a merge of CRDTs can drop a
@@ -215,15 +212,9 @@ final class ValueRemains implements Remains {
     /** Whether an addition with this sign arrived twice, which would explain the difference as well as a loss. */
     private boolean mayCountTwice(List<Operation> changes, int sign) {
         String key = changes.get(0).command().key();
-        Set<List<Object>> arrived = new LinkedHashSet<>();
+
         return changes.stream().anyMatch(change -> sign * delta(change) > 0)
-                && part.trace()
-                        .of(Delivered.class)
-                        .anyMatch(event -> event.message() instanceof Request request
-                                && request.command() instanceof Command.Add add
-                                && add.key().equals(key)
-                                && sign * add.delta() > 0
-                                && !arrived.add(List.of(request.client(), request.serial())));
+                && RequestLog.of(part).repeatsAddition(key, sign);
     }
 
     private static long delta(Operation addition) {

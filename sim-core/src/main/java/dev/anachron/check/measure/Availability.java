@@ -2,14 +2,10 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
-import dev.anachron.check.measure.Outages.Outage;
-
-import java.util.Collection;
-import java.util.List;
 
 /**
- * The share of time in which clients were served, or would have been: 1 - {@link Outages} /
- * (clients × length of the run). Clients without operations do not count.
+ * The share of time in which clients were served, or would have been: the mean of the
+ * {@link AvailableShare} over the whole run.
  *
  * <p>It is a share of time, not of operations. A client that waits sends fewer operations, so a
  * share of operations would hide the longest outages.
@@ -23,7 +19,7 @@ public final class Availability implements Measure {
     @Override
     public String summary() {
         return "The share of the clients' time, between 0 and 1, in which an operation was answered, or would"
-                + " have been if the client had asked. A client that never got an answer has 0.";
+                + " have been if the client had asked. Long waits count against it, and so does time without a running node.";
     }
 
     @Override
@@ -43,12 +39,8 @@ public final class Availability implements Measure {
 
     @Override
     public double measure(Dossier run) {
-        Collection<List<Outage>> clients = Outages.of(run).byClient().values();
-        double whole = (double) clients.size() * Ends.ofRun(run);
-        double vain = clients.stream()
-                .flatMap(Collection::stream)
-                .mapToDouble(Outage::nanos)
-                .sum();
-        return whole == 0 ? Double.NaN : Math.max(0, 1 - vain / whole);
+        return run.history().operations().isEmpty()
+                ? Double.NaN
+                : new AvailableShare(run, client -> true).between(0, Ends.ofRun(run));
     }
 }

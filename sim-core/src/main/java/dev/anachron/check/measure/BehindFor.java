@@ -28,7 +28,7 @@ public record BehindFor() implements Measure {
     @Override
     public double measure(Dossier run) {
         long calmNanos = run.trace().lastFaultNanos().orElse(0);
-        long endNanos = run.trace().events().endNanos();
+        long endNanos = run.trace().endNanos();
         double longest = Double.NaN;
         for (Dossier part : run.parts()) {
             AppliedEntries entries = new AppliedEntries();

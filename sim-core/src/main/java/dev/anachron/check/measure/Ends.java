@@ -24,7 +24,7 @@ final class Ends {
                 last = Math.max(last, operation.returnedNanos());
             }
         }
-        return Math.max(last, run.trace().events().endNanos());
+        return Math.max(last, run.trace().endNanos());
     }
 
     /**

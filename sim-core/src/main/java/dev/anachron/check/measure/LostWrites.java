@@ -3,7 +3,6 @@ package dev.anachron.check.measure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.invariant.Durability;
-import dev.anachron.check.staleness.ObservedLosses;
 
 /** The number of acknowledged writes that were lost, as {@link Durability} defines it. */
 public final class LostWrites implements Measure {
@@ -15,7 +14,7 @@ public final class LostWrites implements Measure {
     @Override
     public String summary() {
         return "How many acknowledged writes no correct replica has in the end, nor anything that overwrote"
-                + " them, and none will get back.";
+                + " them, and none will get back; or that reads prove to be gone.";
     }
 
     @Override
@@ -25,9 +24,7 @@ public final class LostWrites implements Measure {
 
     @Override
     public double measure(Dossier run) {
-        if (run.clientsOnly()) {
-            return ObservedLosses.of(run).map(lost -> (double) lost.size()).orElse(Double.NaN);
-        }
+
         return Durability.isKnown(run) ? Durability.lost(run).size() : Double.NaN;
     }
 }

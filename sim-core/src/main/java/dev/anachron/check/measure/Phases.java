@@ -1,6 +1,9 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.base.BinarySearch;
 import dev.anachron.base.NodeId;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Dossier.Question;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -14,6 +17,9 @@ import java.util.function.LongConsumer;
 
 /** Divides a run into phases in which nothing changed that decides whether its store can answer. */
 final class Phases {
+    private static final Question<Phases> QUESTION =
+            run -> new Phases(run.timeline(), Math.max(1, Ends.ofRun(run)));
+
     private final List<Phase> all = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
     private final Set<Trouble> troubles = new LinkedHashSet<>();
@@ -45,6 +51,10 @@ final class Phases {
             return new Phase(fromNanos, toNanos, left, elections);
         }
 
+        boolean hasFault() {
+            return troubles.stream().anyMatch(trouble -> !(trouble instanceof Trouble.NoLeader));
+        }
+
         /** Whether an operation that failed in the other phase would have failed in this one. */
         boolean isNoBetterThan(Phase other) {
             return elections == other.elections && troubles.containsAll(other.troubles);
@@ -53,7 +63,11 @@ final class Phases {
 
     private record Change(long atNanos, LongConsumer effect) {}
 
-    Phases(ClusterTimeline timeline, long endNanos) {
+    static Phases of(Dossier run) {
+        return run.answer(QUESTION);
+    }
+
+    private Phases(ClusterTimeline timeline, long endNanos) {
         timeline.faults()
                 .forEach(fault -> during(fault, new Trouble.Fault(fault.began().fault()), true));
         for (Span<ProcessChanged> stop : timeline.stops()) {
@@ -116,16 +130,7 @@ final class Phases {
 
     /** The number of the phase at a moment. */
     int at(long nanos) {
-        int low = 0;
-        int high = all.size() - 1;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (all.get(middle).toNanos() > nanos) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
+        return Math.min(
+                all.size() - 1, BinarySearch.firstIndex(all, phase -> phase.toNanos() > nanos));
     }
 }

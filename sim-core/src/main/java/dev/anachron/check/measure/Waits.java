@@ -1,10 +1,10 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.measure.Outages.Outage;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
@@ -29,9 +29,6 @@ public final class Waits {
             List.of("availability", "unavailable-for", "elections", TERMINATION);
     /** The latency measures that a few long waits decide. */
     private static final Pattern LONGEST_WAITS = Pattern.compile("latency\\..*\\.(p9.*|max)");
-
-    /** A shorter wait for an answer is no outage. */
-    private static final long LONG_NANOS = 500 * SimTime.MILLI;
 
     private Waits() {}
 
@@ -72,7 +69,8 @@ public final class Waits {
         Dossier part = worstPart(subject, run);
         boolean always =
                 subject.equals("elections") || (!subject.startsWith("latency.") && hasOutage(part));
-        return waits(subject, part).stream().anyMatch(wait -> always || wait.nanos() >= LONG_NANOS);
+        return waits(subject, part).stream()
+                .anyMatch(wait -> always || wait.nanos() >= LateAnswers.LONG_NANOS);
     }
 
     private static boolean hasOutage(Dossier part) {
@@ -147,16 +145,14 @@ public final class Waits {
         List<Wait> waits = new ArrayList<>();
         if (!subject.startsWith("latency.")) {
             Outages.of(part).byClient().forEach((client, outages) -> {
-                for (Outage outage : outages) {
+                for (Interval outage : outages) {
                     waits.add(new Wait(
-                            client,
-                            request(subject, client, outage, part),
-                            answer(client, outage, part)));
+                            client, request(subject, client, outage, part), outage.toNanos()));
                 }
             });
         }
-        if (subject.equals("availability")) {
-            return waits; // an answer counts, however late it comes
+        if (subject.equals("availability") || subject.equals("unavailable-for")) {
+            return waits;
         }
         long longestNanos = waits.stream().mapToLong(Wait::nanos).max().orElse(0);
         slowest(subject, part).filter(wait -> wait.nanos() > longestNanos).ifPresent(waits::add);
@@ -168,7 +164,7 @@ public final class Waits {
      * long before it, since the store would not have answered earlier ones either. The measures of
      * outages count that time, and so does the story of such a number.
      */
-    private static long request(String subject, NodeId client, Outage outage, Dossier part) {
+    private static long request(String subject, NodeId client, Interval outage, Dossier part) {
         if (!subject.equals(TERMINATION)) {
             return outage.fromNanos();
         }
@@ -178,19 +174,6 @@ public final class Waits {
                 .filter(invokedNanos -> invokedNanos >= outage.fromNanos())
                 .min()
                 .orElse(outage.fromNanos());
-    }
-
-    /**
-     * The time of the first answer to an operation that the client called before the end of the
-     * outage.
-     */
-    private static long answer(NodeId client, Outage outage, Dossier part) {
-        return part.history().operations().stream()
-                .filter(o -> o.ok() && o.client().equals(client))
-                .filter(o -> o.invokedNanos() >= outage.fromNanos())
-                .filter(o -> o.invokedNanos() <= outage.toNanos())
-                .mapToLong(Operation::returnedNanos)
-                .reduce(outage.toNanos(), Math::max);
     }
 
     /** The answer that took longest. */

@@ -1,6 +1,9 @@
 package dev.anachron.check.staleness;
 
+import static dev.anachron.base.BinarySearch.firstIndex;
+
 import dev.anachron.base.Command;
+import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
@@ -12,14 +15,11 @@ import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Store;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * From when on a reader may expect each write: where a log orders writes, from the moment at which the first
@@ -64,19 +64,7 @@ public final class CommitTimes {
 
     private final WriteOrder order;
 
-    /** Null if a log orders all writes and no node started again, so that versions tell all. */
-    private final @Nullable Overwrites overwrites;
-
-    /** Null unless replicas merge their objects. */
-    private final @Nullable MissedElements elements;
-
-    private CommitTimes(
-            List<Era> eras,
-            WriteOrder order,
-            @Nullable Overwrites overwrites,
-            @Nullable MissedElements elements) {
-        this.elements = elements;
-        this.overwrites = overwrites;
+    private CommitTimes(List<Era> eras, WriteOrder order) {
         this.eras = eras;
         this.order = order;
     }
@@ -89,14 +77,7 @@ public final class CommitTimes {
     private static CommitTimes find(Dossier part) {
         WriteOrder order = WriteOrder.of(part);
         return new CommitTimes(
-                order.leaderless() ? List.of(new Era(0, acknowledged(order))) : eras(part),
-                order,
-                order.leaderless()
-                                || part.timeline().stops().stream()
-                                        .anyMatch(stop -> stop.endedBy(Change.RESTARTED))
-                        ? new Overwrites(part.history())
-                        : null,
-                order.leaderless() ? new MissedElements(part, Durability.lost(part)) : null);
+                order.leaderless() ? List.of(new Era(0, acknowledged(order))) : eras(part), order);
     }
 
     private static Map<String, Line> acknowledged(WriteOrder order) {
@@ -218,14 +199,9 @@ public final class CommitTimes {
      * counts as one of that write: nobody can tell the difference.
      */
     public List<Commit> missed(Operation read) {
-        List<Commit> missed = missedByVersions(read);
-        if (missed.isEmpty() && overwrites != null) {
-            missed = overwrites.missed(read);
+        if (read.version().equals(Version.NONE) && !read.value().equals(Value.NIL)) {
+            return List.of();
         }
-        return missed.isEmpty() && elements != null ? elements.missed(read) : missed;
-    }
-
-    private List<Commit> missedByVersions(Operation read) {
         List<Commit> missed = missed(read, order.seen(read));
         for (int i = missed.size() - 1; i >= 0; i--) {
             Version entry = missed.get(i).entry();
@@ -290,20 +266,5 @@ public final class CommitTimes {
         return commits.subList(Math.min(from, to), to).stream()
                 .filter(commit -> order.precedes(version, commit.entry()))
                 .toList();
-    }
-
-    /** The first index from which the condition holds. */
-    static <T> int firstIndex(List<T> commits, Predicate<T> holds) {
-        int low = 0;
-        int high = commits.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (holds.test(commits.get(middle))) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
     }
 }

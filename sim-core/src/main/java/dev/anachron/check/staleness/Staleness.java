@@ -5,7 +5,10 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Silence;
+import dev.anachron.check.observed.ObservedRead;
+import dev.anachron.check.observed.ObservedStaleness;
 import dev.anachron.check.staleness.CommitTimes.Commit;
+import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
@@ -13,9 +16,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * How stale reads were: exact, since the trace tells when every write was committed.
+ * How stale reads were. The {@linkplain ObservedStaleness history} gives the least staleness, and versions may add to it.
  *
- * <p>A read misses every write to its object that is newer than the version it returned and was
+ * <p>By versions, a read misses every write to its object that is newer than the version it returned and was
  * committed or acknowledged strictly before the read was invoked ({@link CommitTimes}). Its staleness
  * is the time from the first of those moments to its invocation. A read that is concurrent with a
  * commit may return either value and misses nothing. A write may be committed before it is
@@ -27,8 +30,8 @@ public final class Staleness {
     private Staleness() {}
 
     /**
-     * One entry for each read that returned, in the order of invocation. Reads without a known
-     * version are left out.
+     * One entry for each read that returned, in the order of invocation. Each read within a transaction
+     * counts. Reads of which neither value nor version tells are left out.
      */
     public static List<ReadStaleness> of(Dossier run) {
         return run.answer(QUESTION);
@@ -36,38 +39,54 @@ public final class Staleness {
 
     /** Whether the stale reads can be counted. */
     public static boolean isKnown(Dossier run) {
-        return run.clientsOnly() ? !of(run).isEmpty() : !Silence.aboutWrites(run);
+        return !of(run).isEmpty()
+                || (!run.clientsOnly()
+                        && run.history().operations().stream()
+                                .noneMatch(one -> one.ok() && one.command().readsOnly()));
     }
 
     private static List<ReadStaleness> find(Dossier run) {
-        if (run.clientsOnly()) {
-            return ObservedStaleness.of(run);
+        if (run.clientsOnly()
+                || IsolationChecker.judges(run.history())
+                || Silence.aboutWrites(run)) {
+            return ObservedStaleness.of(run).stream().map(Staleness::of).toList();
         }
         List<ReadStaleness> reads = new ArrayList<>();
-        if (Silence.aboutWrites(run)) {
-            return reads;
-        }
-        for (Dossier part : run.parts()) {
-            CommitTimes times = CommitTimes.of(part);
-            for (Operation operation : part.history().operations()) {
-                if (operation.ok() && operation.isRead() && measurable(operation)) {
-                    reads.add(of(operation, times));
-                }
-            }
-        }
+        run.parts().forEach(part -> add(part, reads));
         if (run.parts().size() > 1) {
             reads.sort(Comparator.comparingInt(one -> one.read().id()));
         }
         return reads;
     }
 
-    private static ReadStaleness of(Operation read, CommitTimes times) {
-        List<Commit> missed = times.missed(read);
-        long sinceNanos = read.invokedNanos();
-        for (Commit commit : missed) {
-            sinceNanos = Math.min(sinceNanos, commit.atNanos());
+    private static void add(Dossier part, List<ReadStaleness> reads) {
+        CommitTimes times = CommitTimes.of(part);
+        List<ObservedRead> observed = ObservedStaleness.of(part);
+        int next = 0;
+        for (Operation operation : part.history().operations()) {
+            boolean seen =
+                    next < observed.size() && observed.get(next).read().id() == operation.id();
+            if (operation.ok() && operation.isRead() && measurable(operation)) {
+                reads.add(of(
+                        seen ? observed.get(next++) : new ObservedRead(operation, null, 0), times));
+            } else if (seen) {
+                reads.add(of(observed.get(next++)));
+            }
         }
-        return new ReadStaleness(read, read.invokedNanos() - sinceNanos, missed.size());
+    }
+
+    private static ReadStaleness of(ObservedRead least) {
+        return new ReadStaleness(least.read(), least.staleNanos(), least.missed());
+    }
+
+    private static ReadStaleness of(ObservedRead least, CommitTimes times) {
+        Operation read = least.read();
+        List<Commit> missed = times.missed(read);
+        long staleNanos = least.staleNanos();
+        for (Commit commit : missed) {
+            staleNanos = Math.max(staleNanos, read.invokedNanos() - commit.atNanos());
+        }
+        return new ReadStaleness(read, staleNanos, Math.max(least.missed(), missed.size()));
     }
 
     /** A read of nothing saw the version before all writes. */

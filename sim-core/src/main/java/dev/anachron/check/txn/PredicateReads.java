@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Turns each read by a condition into reads of the objects that it found and of those that it missed. */
-final class PredicateReads {
+public final class PredicateReads {
     private final SortedSet<String> keys;
     /** The number of answers to one read by a condition: each node answers for its own objects. */
     private final int answers;
@@ -23,7 +23,7 @@ final class PredicateReads {
      *
      * @param keys all objects that any transaction wrote
      */
-    PredicateReads(List<Operation> operations, SortedSet<String> keys) {
+    public PredicateReads(List<Operation> operations, SortedSet<String> keys) {
         this.keys = keys;
         this.answers = operations.stream()
                 .mapToInt(PredicateReads::answersAtMost)
@@ -63,7 +63,7 @@ final class PredicateReads {
     }
 
     /** The actions on single objects. An object that a condition missed is found with no value. */
-    List<Action> onObjects(List<Action> actions) {
+    public List<Action> onObjects(List<Action> actions) {
         List<Action> all = new ArrayList<>();
         int next = 0;
         while (next < actions.size()) {

@@ -1,9 +1,8 @@
 package dev.anachron.picture.view.chart.availability;
 
 import dev.anachron.base.Digits;
-import dev.anachron.check.Dossier;
-import dev.anachron.check.measure.Outages;
-import dev.anachron.check.measure.Outages.Outage;
+import dev.anachron.check.measure.AvailableShare;
+import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.engine.Run;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
@@ -16,8 +15,8 @@ import dev.anachron.picture.view.chart.Windows;
 import dev.anachron.report.Judged;
 
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A line with the share of the clients' time, window by window, in which operations succeeded or
@@ -43,16 +42,18 @@ public final class AvailabilityChart implements Chart {
     @Override
     public Figure draw(Judged judged) {
         Run run = judged.run();
-        Collection<List<Outage>> clients =
-                Outages.of(new Dossier(run.history(), run.trace())).byClient().values();
+        boolean idle = run.history().operations().isEmpty();
+        AvailableShare share = new AvailableShare(judged.dossier(), client -> true);
         Windows windows = Windows.of(run);
-        double[] percent = percent(clients, windows);
-        List<Series> series = clients.isEmpty()
+        double[] percent = IntStream.range(0, windows.count())
+                .mapToDouble(i -> 100 * share.between(windows.fromNanos(i), windows.toNanos(i)))
+                .toArray();
+        List<Series> series = idle
                 ? List.of()
                 : List.of(new Series.Line(
                         "", Role.FIRST, true, false, windows.steps(i -> percent[i])));
         return new Figure(
-                heading(judged, windows, clients.isEmpty() ? new double[0] : percent),
+                heading(judged, windows, idle ? new double[0] : percent),
                 OverTime.axis(run),
                 new Axis.Numbers("time with answers", "%", Scale.LINEAR, 0, 105),
                 series,
@@ -60,28 +61,13 @@ public final class AvailabilityChart implements Chart {
                 List.of());
     }
 
-    private static double[] percent(Collection<List<Outage>> clients, Windows windows) {
-        double[] without = new double[windows.count()];
-        for (Outage outage : clients.stream().flatMap(List::stream).toList()) {
-            long until = Math.min(outage.toNanos(), windows.endNanos());
-            for (int i = windows.at(outage.fromNanos()); i <= windows.at(until); i++) {
-                without[i] += Math.max(
-                        0,
-                        Math.min(until, windows.toNanos(i))
-                                - Math.max(outage.fromNanos(), windows.fromNanos(i)));
-            }
-        }
-        for (int i = 0; i < without.length; i++) {
-            double whole = (double) clients.size() * (windows.toNanos(i) - windows.fromNanos(i));
-            without[i] = 100 * Math.max(0, 1 - without[i] / whole);
-        }
-        return without;
-    }
-
     private Figure.Heading heading(Judged judged, Windows windows, double[] percent) {
         String words = percent.length == 0
                 ? "no client asked for anything"
-                : told(Arrays.stream(percent).min().orElse(0), windows, percent);
+                : told(Arrays.stream(percent).min().orElse(0), windows, percent)
+                        + WriteOutage.longest(judged.dossier())
+                                .map(one -> "; " + one.text())
+                                .orElse("");
         return new Figure.Heading(
                 title() + " · " + judged.variant().name(),
                 words,
@@ -92,7 +78,7 @@ public final class AvailabilityChart implements Chart {
 
     private static String told(double least, Windows windows, double[] percent) {
         if (least == 100) {
-            return "every operation was answered";
+            return "no client had an outage";
         }
         int worst = 0;
         while (percent[worst] > least) {

@@ -1,0 +1,42 @@
+package dev.anachron.base;
+
+import static dev.anachron.base.BinarySearch.firstIndex;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** A stretch of true time. */
+public record Interval(long fromNanos, long toNanos) {
+
+    public long nanos() {
+        return toNanos - fromNanos;
+    }
+
+    /** How much of it lies between two moments. */
+    public long overlapNanos(long sinceNanos, long untilNanos) {
+        return Math.max(0, Math.min(toNanos, untilNanos) - Math.max(fromNanos, sinceNanos));
+    }
+
+    /** The same time in order and without overlaps. Intervals that only touch stay apart. */
+    public static List<Interval> union(List<Interval> intervals) {
+        List<Interval> sorted = new ArrayList<>(intervals);
+        sorted.sort(Comparator.comparingLong(Interval::fromNanos));
+        List<Interval> union = new ArrayList<>();
+        for (Interval next : sorted) {
+            Interval last = union.isEmpty() ? null : union.get(union.size() - 1);
+            if (last == null || last.toNanos <= next.fromNanos) {
+                union.add(next);
+            } else if (last.toNanos < next.toNanos) {
+                union.set(union.size() - 1, new Interval(last.fromNanos, next.toNanos));
+            }
+        }
+        return union;
+    }
+
+    /** Whether it overlaps any part of a {@link #union}. */
+    public boolean overlaps(List<Interval> union) {
+        int first = firstIndex(union, one -> one.toNanos > fromNanos);
+        return first < union.size() && union.get(first).fromNanos < toNanos;
+    }
+}

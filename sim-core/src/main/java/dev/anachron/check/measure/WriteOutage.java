@@ -1,0 +1,72 @@
+package dev.anachron.check.measure;
+
+import static dev.anachron.base.BinarySearch.firstIndex;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Statement;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Dossier.Question;
+import dev.anachron.history.Operation;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A time in which a client's writes got no answer although reads did. Each of those reads ends an outage, so the numbers alone
+ * would hide it.
+ */
+public record WriteOutage(NodeId client, Interval time) {
+    private static final Question<Optional<WriteOutage>> QUESTION = run -> run.parts().stream()
+            .flatMap(WriteOutage::within)
+            .max(Comparator.comparingLong(one -> one.time.nanos()));
+
+    /** The longest one, from half a second on. */
+    public static Optional<WriteOutage> longest(Dossier run) {
+        return run.answer(QUESTION);
+    }
+
+    private static Stream<WriteOutage> within(Dossier part) {
+        List<Operation> all = part.history().operations().stream()
+                .filter(one -> !one.command().locks())
+                .toList();
+        return Outages.among(all.stream().filter(WriteOutage::writes).toList(), part)
+                .entrySet()
+                .stream()
+                .flatMap(client -> client.getValue().stream()
+                        .filter(time -> time.nanos() >= LateAnswers.LONG_NANOS)
+                        .map(time -> new WriteOutage(client.getKey(), time)))
+                .filter(one -> one.hasReads(all));
+    }
+
+    /** The reads of other clients count only if no client could write, since they may be on another side of a partition. */
+    private boolean hasReads(List<Operation> all) {
+        // Clients notice the end of any outage at slightly different times.
+        long untilNanos = time.toNanos() - Math.min(time.nanos() / 2, LateAnswers.LONG_NANOS);
+        List<Operation> answered = all
+                .subList(
+                        firstIndex(all, one -> one.invokedNanos() >= time.fromNanos()),
+                        firstIndex(all, one -> one.invokedNanos() > untilNanos))
+                .stream()
+                .filter(one -> one.ok() && one.returnedNanos() <= untilNanos)
+                .toList();
+        boolean othersWrote = answered.stream().anyMatch(WriteOutage::writes);
+        return answered.stream()
+                .anyMatch(one -> !writes(one) && (!othersWrote || one.client().equals(client)));
+    }
+
+    private static boolean writes(Operation operation) {
+        return operation.command() instanceof Command.Transaction transaction
+                ? transaction.statements().stream().anyMatch(Statement::writes)
+                : !operation.command().readsOnly();
+    }
+
+    /** As a sentence without its full stop. */
+    public String text() {
+        return "reads were answered, but no write of " + client + " for "
+                + SimTime.length(time.nanos()) + " from " + SimTime.moment(time.fromNanos());
+    }
+}

@@ -1,0 +1,89 @@
+package dev.anachron.check.observed;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations on one object, in the order of their calls.
+ *
+ * @param changes those that may have taken effect
+ * @param reads those that returned a value
+ * @param initial the values, besides none, that it may have had at the start
+ */
+record Accesses(
+        List<Operation> changes,
+        List<Operation> reads,
+        Set<Value> initial,
+        boolean ofTransactions) {
+
+    Accesses(boolean ofTransactions) {
+        this(new ArrayList<>(), new ArrayList<>(), new LinkedHashSet<>(), ofTransactions);
+    }
+
+    static Collection<Accesses> of(Dossier run) {
+        if (IsolationChecker.judges(run.history())) {
+            return new TransactionAccesses(run.history()).byObject();
+        }
+        List<Accesses> all = new ArrayList<>();
+        for (History object : run.byObject()) {
+            Accesses accesses = new Accesses(false);
+            object.operations().forEach(accesses::add);
+            all.add(accesses);
+        }
+        return all;
+    }
+
+    void add(Operation operation) {
+        if (operation.isRead()) {
+            if (operation.ok()) {
+                reads.add(operation);
+            }
+        } else if (operation.mayChange() && operation.command() instanceof Command.Dequeue) {
+            addDequeue(operation);
+        } else if (operation.mayChange() && !operation.command().locks()) {
+            changes.add(operation);
+        }
+    }
+
+    /** One that finds nothing is a read. Any other may remove its item, of which the queue may have more. */
+    private void addDequeue(Operation dequeue) {
+        String key = dequeue.command().key();
+        if (dequeue.ok() && Value.isEmpty(dequeue.value())) {
+            reads.add(dequeue);
+        } else {
+            changes.add(dequeue.part(
+                    dequeue.ok()
+                            ? new Command.Remove(key, dequeue.value())
+                            : new Command.Delete(key),
+                    Outcome.INFO,
+                    Value.NIL));
+        }
+    }
+
+    boolean isInitial(Value value) {
+        return value.equals(Value.NIL) || initial.contains(value);
+    }
+
+    /** Whether there is no write, or only one that gives the object its first value. */
+    static boolean isStart(@Nullable Operation write) {
+        return write == null || write.process() == Operation.BEFORE_ALL;
+    }
+
+    /** The value of a read, or its siblings. */
+    static List<Value> values(Operation read) {
+        return read.value() instanceof Value.Siblings siblings
+                ? siblings.values()
+                : List.of(Value.isEmpty(read.value()) ? Value.NIL : read.value());
+    }
+}

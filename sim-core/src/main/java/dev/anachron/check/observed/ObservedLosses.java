@@ -1,0 +1,251 @@
+package dev.anachron.check.observed;
+
+import static dev.anachron.base.BinarySearch.firstIndex;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.check.Dossier;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.Span;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The acknowledged writes that reads lack and never show again. Such a write is lost if a strong read lacks it at a node that
+ * {@linkplain Recovery#mustShow must show} it, or if the final reads at all nodes do.
+ */
+public final class ObservedLosses {
+    private final Dossier run;
+    private final BitSet counted = new BitSet();
+    private final List<Missing> lost = new ArrayList<>();
+    private @Nullable Recovery recovery;
+
+    /** A write and a read that lacks it. Either may be a statement of a transaction. */
+    public record Missing(Operation write, Operation read) {}
+
+    /**
+     * Finds the losses of a run.
+     *
+     * @param known the writes that are lost by other evidence; a sum that lacks them must not count twice
+     */
+    public ObservedLosses(Dossier run, List<Operation> known) {
+        this.run = run;
+        known.forEach(write -> counted.set(write.id()));
+        for (ObservedObject object : ObservedObject.of(run)) {
+            if (run.clientsOnly()) {
+                findInRecorded(object);
+            } else if (mayHaveLost(object)) {
+                findAtNodesInCharge(object);
+                findAtAllNodes(object);
+            }
+        }
+    }
+
+    /** The lost writes besides the known ones. */
+    public List<Missing> lost() {
+        return List.copyOf(lost);
+    }
+
+    private Recovery recovery() {
+        if (recovery == null) {
+            recovery = new Recovery(run);
+        }
+        return recovery;
+    }
+
+    /** Most runs have no stale reads, or only replicas that lag a little. */
+    private boolean mayHaveLost(ObservedObject object) {
+        boolean faults = !run.timeline().stops().isEmpty()
+                || run.history().circumstances().finalReadsNanos() != SimTime.NEVER;
+        for (ObservedRead read : object.reads()) {
+            if (read.missed() > 0
+                    && (faults
+                            || read.staleNanos() >= Recovery.OF_NODE_NANOS
+                            || object.type() instanceof Counter)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void findAtNodesInCharge(ObservedObject object) {
+        // Of a node's reads only the last one matters, unless later writes can hide a loss.
+        Set<List<Object>> tried = new LinkedHashSet<>();
+        for (int i = object.reads().size() - 1; i >= 0; i--) {
+            Operation read = object.reads().get(i).read();
+            Operation first = object.reads().get(i).first();
+            if (first == null) {
+                continue;
+            }
+            Object overwritten = object.type() instanceof Register ? first.id() : "";
+            boolean calm = recovery().isCalm(read, Recovery.OF_NODE_NANOS);
+            if (tried.add(List.of(Recovery.node(read), read.client(), overwritten, calm))) {
+                List<Operation> missing =
+                        missing(object, i, write -> recovery().mustShow(read, write));
+                if (!missing.isEmpty() && RequestLog.of(run).isStrong(read)) {
+                    add(missing, read);
+                }
+            }
+        }
+    }
+
+    private void findAtAllNodes(ObservedObject object) {
+        List<ObservedRead> reads = object.reads();
+        Set<NodeId> unread = new TreeSet<>(
+                run.trace().shards().of(reads.get(0).read().command().key()).nodes());
+        int from = reads.size();
+        while (from > 0 && !unread.isEmpty()) {
+            unread.remove(Recovery.node(reads.get(--from).read()));
+        }
+        if (!unread.isEmpty() || from == reads.size()) {
+            return;
+        }
+        Operation first = reads.get(from).read();
+        boolean marked = run.history().isFinal(first);
+        List<Operation> last = reads.subList(from, reads.size()).stream()
+                .map(ObservedRead::read)
+                .toList();
+        if (!marked
+                && !last.stream()
+                        .allMatch(read -> recovery().isCalm(read, Recovery.OF_REPLICAS_NANOS))) {
+            return;
+        }
+        // Replicas that have not merged yet may each have a part of a sum.
+        if (object.type() instanceof Counter && !isOneSum(object, last)) {
+            return;
+        }
+        add(
+                missing(
+                        object,
+                        from,
+                        write -> !(write.command() instanceof Command.Remove)
+                                && (marked || isLongBefore(write, first))),
+                first);
+    }
+
+    /** Whether all replicas show the same sum, and it is not what each has acknowledged itself. */
+    private static boolean isOneSum(ObservedObject counter, List<Operation> reads) {
+        Map<NodeId, Long> own = new LinkedHashMap<>();
+        counter.acknowledged()
+                .forEach(one -> own.merge(
+                        Recovery.node(one),
+                        one.command() instanceof Command.Add add ? add.delta() : 0L,
+                        Long::sum));
+        return reads.stream().map(Operation::value).distinct().count() == 1
+                && !reads.stream()
+                        .allMatch(read -> read.value()
+                                .equals(Value.of(own.getOrDefault(Recovery.node(read), 0L))));
+    }
+
+    private static boolean isLongBefore(Operation write, Operation read) {
+        return read.invokedNanos() - write.returnedNanos() >= Recovery.OF_REPLICAS_NANOS;
+    }
+
+    /** A recorded history shows neither all nodes nor their recovery. */
+    private void findInRecorded(ObservedObject object) {
+        int from = firstFinalRead(object);
+        if (from < object.reads().size()) {
+            add(missing(object, from, write -> true), object.reads().get(from).read());
+        } else if (from > 0) {
+            Operation last = object.reads().get(from - 1).read();
+            boolean named = last.servedBy() != null || !(object.type() instanceof Register);
+            add(
+                    missing(
+                            object,
+                            from - 1,
+                            write -> named
+                                    && Objects.equals(write.servedBy(), last.servedBy())
+                                    && isLongBefore(write, last)),
+                    last);
+        }
+    }
+
+    /** If no read is marked as final, the last one is: that of a set as for {@code nothing-lost}, of others if no addition follows. */
+    private int firstFinalRead(ObservedObject object) {
+        List<ObservedRead> reads = object.reads();
+        if (run.history().circumstances().finalReadsNanos() != SimTime.NEVER || reads.isEmpty()) {
+            return firstIndex(reads, one -> run.history().isFinal(one.read()));
+        }
+        Operation last = reads.get(reads.size() - 1).read();
+        boolean decides = !(object.type() instanceof Register)
+                && !object.accesses().ofTransactions()
+                && (object.acknowledged().allMatch(one -> one.precedes(last))
+                        || object.acknowledged()
+                                .anyMatch(one -> one.command() instanceof Command.Insert
+                                        && one.precedes(last)));
+        return reads.size() - (decides ? 1 : 0);
+    }
+
+    private List<Operation> missing(ObservedObject object, int read, Predicate<Operation> due) {
+        return object.neverShown(read, write -> !counted.get(write.id()) && due.test(write));
+    }
+
+    private void add(List<Operation> writes, Operation read) {
+        for (Operation write : writes) {
+            if (!counted.get(write.id())) {
+                counted.set(write.id());
+                lost.add(new Missing(write, read));
+            }
+        }
+    }
+
+    /** A write that reads never showed again after a crash of its node or for a long time, although its loss is not proven. */
+    public Optional<Missing> doubtful() {
+        for (ObservedObject object : ObservedObject.of(run)) {
+            ObservedRead last = object.reads().isEmpty()
+                    ? null
+                    : object.reads().get(object.reads().size() - 1);
+            Operation write = last == null ? null : last.first();
+            if (last != null
+                    && write != null
+                    && (last.staleNanos() >= Recovery.OF_NODE_NANOS
+                            || recovery().crashedBetween(write, last.read()))) {
+                return Optional.of(new Missing(write, last.read()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the reads would have shown every loss. */
+    public boolean isComplete() {
+        List<ObservedObject> changed = ObservedObject.of(run).stream()
+                .filter(object -> object.acknowledged().findAny().isPresent())
+                .toList();
+        return run.clientsOnly()
+                ? changed.stream()
+                        .anyMatch(object -> !(object.type() instanceof Register)
+                                && firstFinalRead(object) < object.reads().size())
+                : !changed.isEmpty() && changed.stream().allMatch(this::isConfirmed);
+    }
+
+    /** Whether the last read follows all changes and crashes, and no change since a crash can hide a loss. */
+    private boolean isConfirmed(ObservedObject object) {
+        ObservedRead last = object.reads().isEmpty()
+                ? null
+                : object.reads().get(object.reads().size() - 1);
+        long crashNanos = recovery().lastCrashNanos();
+        long firstFaultNanos = run.timeline().faults().stream()
+                .mapToLong(Span::fromNanos)
+                .min()
+                .orElse(SimTime.NEVER);
+        return last != null
+                && last.missed() == 0
+                && last.read().invokedNanos() > crashNanos
+                && object.acknowledged()
+                        .allMatch(one -> one.precedes(last.read())
+                                && (!(object.type() instanceof Register)
+                                        || one.returnedNanos() <= firstFaultNanos));
+    }
+}

@@ -1,0 +1,84 @@
+package dev.anachron.check.observed;
+
+import dev.anachron.base.Command;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Dossier.Question;
+import dev.anachron.check.order.Effect;
+import dev.anachron.history.Operation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One object with what its reads missed.
+ *
+ * @param reads those whose values tell that, in the order of their calls
+ */
+record ObservedObject(Accesses accesses, DataType type, List<ObservedRead> reads) {
+    private static final Question<List<ObservedObject>> QUESTION = ObservedObject::find;
+
+    /** Logs are left out, and objects that got the commands of several types. */
+    static List<ObservedObject> of(Dossier run) {
+        return run.answer(QUESTION);
+    }
+
+    private static List<ObservedObject> find(Dossier run) {
+        List<ObservedObject> objects = new ArrayList<>();
+        for (Accesses accesses : Accesses.of(run)) {
+            DataType type = type(accesses, run);
+            if (type != null) {
+                List<ObservedRead> reads = new ArrayList<>(accesses.reads().size());
+                for (Operation read : accesses.reads()) {
+                    ObservedRead observed = type.observe(read);
+                    if (observed != null) {
+                        reads.add(observed);
+                    }
+                }
+                objects.add(new ObservedObject(accesses, type, reads));
+            }
+        }
+        return objects;
+    }
+
+    private static @Nullable DataType type(Accesses accesses, Dossier run) {
+        Class<?> kind = null;
+        for (Operation change : accesses.changes()) {
+            if (Effect.of(change) == null) {
+                Command command = change.command();
+                Class<?> own =
+                        command instanceof Command.Remove || command instanceof Command.Enqueue
+                                ? Command.Insert.class
+                                : command.getClass();
+                if (kind != null && kind != own) {
+                    return null;
+                }
+                kind = own;
+            }
+        }
+        if (kind == Command.Insert.class || kind == Command.Append.class) {
+            return new Elements(accesses);
+        }
+        return kind == null
+                ? new Register(accesses)
+                : kind == Command.Add.class ? new Counter(accesses, run) : null;
+    }
+
+    /** The changes among these that a read lacks, and that no later one shows. */
+    List<Operation> neverShown(int index, Predicate<Operation> due) {
+        ObservedRead stale = reads.get(index);
+        if (stale.missed() == 0) {
+            return List.of();
+        }
+        int from = index;
+        while (from > 0 && !reads.get(from - 1).read().precedes(stale.read())) {
+            from--;
+        }
+        return type.neverShown(stale.read(), reads.subList(from, reads.size()), due);
+    }
+
+    Stream<Operation> acknowledged() {
+        return accesses.changes().stream().filter(Operation::ok);
+    }
+}

@@ -1,0 +1,150 @@
+package dev.anachron.check.observed;
+
+import static dev.anachron.base.BinarySearch.firstIndex;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a store had the time to show a write. Before that, a read that lacks it is only stale. */
+final class Recovery {
+    /** The time that the node in charge gets, after the write and after the last fault. */
+    static final long OF_NODE_NANOS = SimTime.millis(500);
+
+    /** The time that replicas get, as for {@code convergence}. */
+    static final long OF_REPLICAS_NANOS = SimTime.SECOND;
+
+    /** These keep a store from recovering for as long as they last. Other faults disturb it when they begin and end. */
+    private static final List<FaultType> LASTING = List.of(
+            FaultType.PARTITION,
+            FaultType.LOSS,
+            FaultType.DELAY,
+            FaultType.JAM,
+            FaultType.HOLD,
+            FaultType.CORRUPTION,
+            FaultType.BANDWIDTH,
+            FaultType.SLOWNESS,
+            FaultType.BYZANTINE);
+
+    private final Dossier run;
+    private final List<Interval> disturbed;
+    private final List<Interval> someDown;
+    private final Map<NodeId, List<Interval>> down = new LinkedHashMap<>();
+
+    /** By node, the times at which it acknowledged changes, in order. */
+    private final Map<NodeId, List<Long>> acknowledgements = new LinkedHashMap<>();
+
+    Recovery(Dossier run) {
+        this.run = run;
+        List<Interval> times = new ArrayList<>();
+        run.timeline()
+                .faults()
+                .forEach(fault ->
+                        add(fault, LASTING.contains(fault.began().description().type()), times));
+        for (Span<ProcessChanged> stop : run.timeline().stops()) {
+            NodeId node = stop.began().node();
+            boolean crash = stop.began().change() == ProcessChanged.Change.CRASHED;
+            if (run.trace().shards().home(node) != null) {
+                add(stop, !crash, times);
+                if (crash) {
+                    down.computeIfAbsent(node, unused -> new ArrayList<>())
+                            .add(new Interval(stop.fromNanos(), stop.toNanos()));
+                }
+            }
+        }
+        this.disturbed = Interval.union(times);
+        this.someDown =
+                Interval.union(down.values().stream().flatMap(List::stream).toList());
+        ObservedObject.of(run).stream()
+                .flatMap(ObservedObject::acknowledged)
+                .forEach(change -> acknowledgements
+                        .computeIfAbsent(node(change), unused -> new ArrayList<>())
+                        .add(change.returnedNanos()));
+        acknowledgements.values().forEach(Collections::sort);
+    }
+
+    private static void add(Span<?> span, boolean lasting, List<Interval> times) {
+        times.add(new Interval(span.fromNanos(), lasting ? span.toNanos() : span.fromNanos()));
+        if (span.ended() != null) {
+            times.add(new Interval(span.toNanos(), span.toNanos()));
+        }
+    }
+
+    static NodeId node(Operation operation) {
+        return Objects.requireNonNullElse(operation.servedBy(), operation.client());
+    }
+
+    /** Whether nothing disturbed the store during a read, and for this long before it. */
+    boolean isCalm(Operation read, long nanos) {
+        return !new Interval(read.invokedNanos() - nanos, read.returnedNanos()).overlaps(disturbed);
+    }
+
+    /** Whether the node that acknowledged a write crashed between that and a read. */
+    boolean crashedBetween(Operation write, Operation read) {
+        return crashBetween(write, read) != null;
+    }
+
+    private @Nullable Interval crashBetween(Operation write, Operation read) {
+        List<Interval> crashes = down.getOrDefault(node(write), List.of());
+        int before = firstIndex(crashes, crash -> crash.fromNanos() >= read.returnedNanos());
+        return before > 0 && crashes.get(before - 1).fromNanos() >= write.invokedNanos()
+                ? crashes.get(before - 1)
+                : null;
+    }
+
+    /** Whether the node of a read is in charge of a write, because it acknowledged it or took over, and has recovered. */
+    boolean mustShow(Operation read, Operation write) {
+        NodeId node = node(read);
+        boolean alone = run.trace().shards().of(read.command().key()).nodes().equals(List.of(node));
+        if ((run.history().circumstances().leaderless() && !alone) || node.equals(read.client())) {
+            return false;
+        }
+        Interval crash = crashBetween(write, read);
+        Interval since = new Interval(write.returnedNanos(), read.invokedNanos());
+        boolean calm = since.nanos() >= OF_NODE_NANOS && isCalm(read, OF_NODE_NANOS);
+        if (!node.equals(node(write))) {
+            return calm
+                    && !acknowledges(
+                            node(write), read.invokedNanos() - OF_NODE_NANOS, SimTime.NEVER)
+                    && (crash != null
+                            || (since.overlaps(disturbed)
+                                    && acknowledges(node, since.fromNanos(), since.toNanos())));
+        } else if (crash != null) {
+            return calm || alone || acknowledges(node, crash.toNanos(), read.invokedNanos());
+        }
+        // In a set that merges, a removal concerns only the insertions that its node has.
+        boolean mayBeVoid =
+                write.command() instanceof Command.Remove && acknowledgements.size() > 1;
+        return calm
+                && !mayBeVoid
+                && !new Interval(read.invokedNanos(), read.returnedNanos()).overlaps(someDown);
+    }
+
+    private boolean acknowledges(NodeId node, long afterNanos, long untilNanos) {
+        List<Long> times = acknowledgements.getOrDefault(node, List.of());
+        int first = firstIndex(times, nanos -> nanos > afterNanos);
+        return first < times.size() && times.get(first) <= untilNanos;
+    }
+
+    /** When a node last crashed; -1 if none did. */
+    long lastCrashNanos() {
+        return down.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(Interval::fromNanos)
+                .max()
+                .orElse(-1);
+    }
+}

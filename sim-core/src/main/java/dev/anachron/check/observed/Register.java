@@ -1,0 +1,106 @@
+package dev.anachron.check.observed;
+
+import dev.anachron.base.Value;
+import dev.anachron.check.order.Effect;
+import dev.anachron.history.Operation;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** A read of a register misses the writes that began after every write of its value had ended. Values may repeat. */
+final class Register implements DataType {
+    private final Accesses accesses;
+    private final Writes acknowledged = new Writes();
+    private final Map<Value, Writes> byValue = new LinkedHashMap<>();
+
+    /** By value, the read that returned it first. */
+    private final Map<Value, Operation> firstReads = new LinkedHashMap<>();
+
+    Register(Accesses accesses) {
+        this.accesses = accesses;
+        for (Operation write : accesses.changes()) {
+            byValue.computeIfAbsent(written(write), unused -> new Writes()).add(write);
+            if (write.ok()) {
+                acknowledged.add(write);
+            }
+        }
+    }
+
+    private static Value written(Operation write) {
+        return Objects.requireNonNull(Effect.of(write));
+    }
+
+    @Override
+    public @Nullable ObservedRead observe(Operation read) {
+        Operation last = null;
+        for (Value value : Accesses.values(read)) {
+            Operation source = source(value, read);
+            if (source == null && !accesses.isInitial(value)) {
+                return null;
+            }
+            last = Writes.lastToEnd(last, source);
+            // A transaction may read what is not committed yet, and a client may show its own write
+            // early.
+            if (source != null
+                    && read.returnedNanos() < source.latestEffectNanos()
+                    && !accesses.ofTransactions()
+                    && !read.client().equals(read.servedBy())) {
+                firstReads.merge(
+                        value,
+                        read,
+                        (one, other) -> other.returnedNanos() < one.returnedNanos() ? other : one);
+            }
+        }
+        return acknowledged.missedSince(last, read);
+    }
+
+    /** The operation by whose end the value had been written for the last time. Even a write without an answer has taken effect once it is read. */
+    private @Nullable Operation source(Value value, Operation read) {
+        Writes writers = byValue.get(value);
+        Operation seen = firstReads.get(value);
+        if (writers == null) {
+            return null;
+        }
+        return seen != null && writers.size() == 1 && !accesses.isInitial(value)
+                ? seen
+                : writers.lastToEnd(read.returnedNanos());
+    }
+
+    @Override
+    public List<Operation> neverShown(
+            Operation read, List<ObservedRead> later, Predicate<Operation> due) {
+        List<Operation> missed = acknowledged.between(lastWriter(read), read);
+        missed.removeIf(due.negate());
+        Value previous = read.value();
+        for (int i = 0; i < later.size() && !missed.isEmpty(); i++) {
+            Operation other = later.get(i).read();
+            if (!other.value().equals(previous)) {
+                previous = other.value();
+                for (Value value : Accesses.values(other)) {
+                    // A write that began after the read brings nothing back.
+                    Operation shown = lastWriter(value, read);
+                    if (shown != null) {
+                        missed.removeIf(write -> !shown.precedes(write));
+                    }
+                }
+            }
+        }
+        return missed;
+    }
+
+    private @Nullable Operation lastWriter(Operation read) {
+        Operation last = null;
+        for (Value value : Accesses.values(read)) {
+            last = Writes.lastToEnd(last, lastWriter(value, read));
+        }
+        return last;
+    }
+
+    private @Nullable Operation lastWriter(Value value, Operation read) {
+        Writes writers = byValue.get(value);
+        return writers == null ? null : writers.lastToEnd(read.returnedNanos());
+    }
+}

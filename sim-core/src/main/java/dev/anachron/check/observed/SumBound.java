@@ -1,0 +1,114 @@
+package dev.anachron.check.observed;
+
+import static dev.anachron.base.BinarySearch.firstIndex;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.check.order.Effect;
+import dev.anachron.history.Operation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The least sum that a read of a counter may return, or the greatest. A sum does not name its parts, so each result is the least that explains it. */
+final class SumBound {
+    private final int sign;
+    private final long start;
+
+    /** The changes that a read must show, in the order of their answers. */
+    private final List<Step> required;
+
+    /** The changes in the other direction, which a read may show, in the order of their calls. */
+    private final List<Step> allowed;
+
+    private final long largest;
+
+    /** @param sum the amounts of this change and of those before it */
+    private record Step(Operation change, long sum) {}
+
+    /**
+     * A bound from these additions.
+     *
+     * @param sign 1 for the least sum, -1 for the greatest
+     * @param reset the write from which the sum starts; null for none
+     */
+    SumBound(int sign, @Nullable Operation reset, List<Operation> additions) {
+        this.sign = sign;
+        this.start = reset == null ? 0 : number(Effect.of(reset));
+        this.required = steps(additions.stream()
+                .filter(one ->
+                        one.ok() && amount(one) > 0 && (reset == null || reset.precedes(one)))
+                .sorted(Comparator.comparingLong(Operation::returnedNanos)));
+        this.allowed = steps(additions.stream().filter(one -> amount(one) < 0));
+        this.largest =
+                required.stream().mapToLong(step -> amount(step.change)).max().orElse(1);
+    }
+
+    private List<Step> steps(Stream<Operation> changes) {
+        List<Step> steps = new ArrayList<>();
+        changes.forEachOrdered(one ->
+                steps.add(new Step(one, sum(steps, steps.size()) + amount(one))));
+        return steps;
+    }
+
+    /** Whether a change in the other direction would explain a wrong sum, too, if it took effect twice. */
+    boolean isAmbiguous(RequestLog requests) {
+        return !allowed.isEmpty()
+                && requests.repeatsAddition(allowed.get(0).change.command().key(), -sign);
+    }
+
+    /** The latest additions count as missed. */
+    ObservedRead observe(Operation read) {
+        long shown = shown(read);
+        int end = firstIndex(required, step -> step.change.returnedNanos() >= read.invokedNanos());
+        int beyond = firstIndex(required, step -> step.sum > shown);
+        Operation first = beyond < end ? required.get(beyond).change : null;
+        long sum = sum(required, end);
+        for (;
+                end < required.size()
+                        && required.get(end).change.returnedNanos() == read.invokedNanos();
+                end++) {
+            Operation change = required.get(end).change;
+            sum += change.precedes(read) ? amount(change) : 0;
+            first = first == null && sum > shown ? change : first;
+        }
+        return new ObservedRead(
+                read, first, first == null ? 0 : (int) ((sum - shown - 1) / largest + 1));
+    }
+
+    /** The fewest of these additions that explain the difference. */
+    List<Operation> lacked(Operation read, Predicate<Operation> due) {
+        List<Operation> candidates = required.stream()
+                .map(Step::change)
+                .filter(one -> one.precedes(read) && due.test(one))
+                .sorted(Comparator.comparingLong(one -> -amount(one)))
+                .toList();
+        long left = candidates.stream().mapToLong(this::amount).sum() - shown(read);
+        int count = 0;
+        while (left > 0) {
+            left -= amount(candidates.get(count++));
+        }
+        return candidates.subList(0, count);
+    }
+
+    /** The most that the read can contain of the required changes. */
+    private long shown(Operation read) {
+        int called = firstIndex(allowed, step -> step.change.invokedNanos() > read.returnedNanos());
+        return Math.max(0, sign * (number(read.value()) - start) - sum(allowed, called));
+    }
+
+    private static long sum(List<Step> steps, int count) {
+        return count == 0 ? 0 : steps.get(count - 1).sum;
+    }
+
+    private long amount(Operation addition) {
+        return sign * ((Command.Add) addition.command()).delta();
+    }
+
+    private static long number(@Nullable Value value) {
+        return value instanceof Value.Int known ? known.number() : 0;
+    }
+}

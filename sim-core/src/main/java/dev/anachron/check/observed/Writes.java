@@ -1,0 +1,96 @@
+package dev.anachron.check.observed;
+
+import static dev.anachron.base.BinarySearch.firstIndex;
+
+import dev.anachron.history.Operation;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Some changes of one object, for questions about their order in real time. */
+final class Writes {
+    /** In the order of their calls. */
+    private final List<Entry> all = new ArrayList<>(1);
+
+    /** @param lastToEnd among this change and those that were called before it */
+    private record Entry(Operation change, Operation lastToEnd) {}
+
+    /** Changes must come in the order of their calls. */
+    void add(Operation change) {
+        Operation before = all.isEmpty() ? change : all.get(all.size() - 1).lastToEnd;
+        all.add(new Entry(
+                change, before.latestEffectNanos() > change.latestEffectNanos() ? before : change));
+    }
+
+    int size() {
+        return all.size();
+    }
+
+    /** The number of changes that were called up to a moment. */
+    int calledBy(long nanos) {
+        return firstIndex(all, one -> one.change.invokedNanos() > nanos);
+    }
+
+    /** Of the changes that were called up to a moment, the one that can have taken effect last. */
+    @Nullable
+    Operation lastToEnd(long calledByNanos) {
+        int called = calledBy(calledByNanos);
+        return called == 0 ? null : all.get(called - 1).lastToEnd;
+    }
+
+    static @Nullable Operation lastToEnd(@Nullable Operation one, @Nullable Operation other) {
+        return one == null
+                        || (other != null
+                                && (other.latestEffectNanos() > one.latestEffectNanos()
+                                        || one.precedes(other)))
+                ? other
+                : one;
+    }
+
+    /** The changes that began after an operation had ended, and were acknowledged before a read began. Null is the start. */
+    List<Operation> between(@Nullable Operation earlier, Operation read) {
+        List<Operation> found = new ArrayList<>();
+        for (int i = firstAfter(earlier), end = calledBy(read.invokedNanos()); i < end; i++) {
+            if (isBetween(i, earlier, read)) {
+                found.add(all.get(i).change);
+            }
+        }
+        return found;
+    }
+
+    /** Sums up {@link #between} from its two ends, since a replica that is cut off misses more with every read. */
+    ObservedRead missedSince(@Nullable Operation earlier, Operation read) {
+        Operation first = null;
+        int count = 0;
+        int from = firstAfter(earlier);
+        for (;
+                from < all.size()
+                        && all.get(from).change.invokedNanos()
+                                <= (first == null ? read.invokedNanos() : first.returnedNanos());
+                from++) {
+            Operation change = all.get(from).change;
+            if (isBetween(from, earlier, read)) {
+                count++;
+                first = first == null || change.returnedNanos() < first.returnedNanos()
+                        ? change
+                        : first;
+            }
+        }
+        int end = first == null ? from : calledBy(read.invokedNanos());
+        for (;
+                end > from && all.get(end - 1).lastToEnd.latestEffectNanos() >= read.invokedNanos();
+                end--) {
+            count += isBetween(end - 1, earlier, read) ? 1 : 0;
+        }
+        return new ObservedRead(read, first, count + end - from);
+    }
+
+    private int firstAfter(@Nullable Operation earlier) {
+        return earlier == null ? 0 : calledBy(earlier.latestEffectNanos() - 1);
+    }
+
+    private boolean isBetween(int index, @Nullable Operation earlier, Operation read) {
+        Operation change = all.get(index).change;
+        return change.precedes(read) && (earlier == null || earlier.precedes(change));
+    }
+}
