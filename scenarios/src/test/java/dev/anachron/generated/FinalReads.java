@@ -11,6 +11,9 @@ import dev.anachron.history.Operation;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
+import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.TraceEvent.Sent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,17 @@ final class FinalReads {
 
     static boolean isReader(NodeId client) {
         return client.name().startsWith(READER);
+    }
+
+    /** Whether a read asked for the protocol's strongest level. */
+    static boolean isStrong(Operation read, Result result) {
+        return result.run()
+                .trace()
+                .of(Sent.class)
+                .anyMatch(sent -> sent.from().equals(read.client())
+                        && sent.atNanos() == read.invokedNanos()
+                        && sent.message() instanceof Request request
+                        && request.level().equals(ConsistencyLevel.STRONG));
     }
 
     static Document added(Document document, Parties parties) {
@@ -87,10 +101,16 @@ final class FinalReads {
                                 parties)));
             }
         }
+        if (!transactions) {
+            // Last of all, a client reads as an application would.
+            readers.add(map("name", READER + "last"));
+            keys.forEach(key -> steps.add(
+                    map("at", atMillis + 300 + "ms", "client", READER + "last", "read", key)));
+        }
         List<String> others = setup.clients().stream()
                 .map(client -> client.settings().id().name())
                 .toList();
-        return document.with("duration", atMillis + 500 + "ms")
+        return document.with("duration", atMillis + 600 + "ms")
                 .adding("clients", readers)
                 .adding("script", steps)
                 .adding("faults", List.of(map("at", parties.millis() + "ms", "pause", others)));

@@ -3,47 +3,73 @@ package dev.anachron.generated;
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.Shards.Shard;
-import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.generated.Findings.Count;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
 import dev.anachron.scenario.Setup;
-import dev.anachron.spi.Fact;
-import dev.anachron.spi.Fact.Stored.Holding;
 import dev.anachron.spi.FailureMode;
-import dev.anachron.spi.Service;
-import dev.anachron.spi.Settings;
-import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a run says is lost agrees with {@link FinalReads}. */
+/**
+ * What a run says is lost agrees with {@link FinalReads}. A write is lost if every node lacks it, or if the leader that
+ * acknowledged it lacks it in the last read. It is kept if a lasting copy shows it.
+ */
 final class FinalReadsJudge implements Judge {
+
     @Override
     public void judge(Result result, Findings findings) {
         List<Operation> reads =
                 result.operations().stream().filter(FinalReads::isOne).toList();
         if (reads.isEmpty()
-                || result.hasLies()
-                || !ValuesJudge.startsAlike(result)
-                || !result.onlyData()
-                || !reads.stream().allMatch(Operation::ok)
-                || !hasHealed(result, reads.get(0).invokedNanos())) {
+                || findings.exempts(
+                        Exemption.NOT_HEALED, !hasHealed(result, reads.get(0).invokedNanos()))) {
             return;
         }
-        if (result.transactions()) {
-            transactions(result, ((Value.Actions) reads.get(0).value()).actions(), findings);
-        } else {
-            objects(result, reads, findings);
+        Set<Integer> lost = new TreeSet<>();
+        Set<Operation> kept = new HashSet<>();
+        for (Recount object : result.recounted(findings)) {
+            List<Operation> last =
+                    object.reads().stream().filter(FinalReads::isOne).toList();
+            if (findings.exempts(Exemption.UNANSWERED, last.isEmpty())) {
+                continue;
+            }
+            findings.count(Count.FINAL_READS);
+            List<Operation> missing = lost(object, last, result);
+            findings.compared(Count.LOSS, object.type(), !missing.isEmpty());
+            missing.forEach(one -> lost.add(one.id()));
+            if (!findings.exempts(Exemption.LIES, result.hasLies())) {
+                List<Operation> lasting = last.stream()
+                        .filter(read -> !findings.exempts(
+                                Exemption.PASSING_COPY, !LastingCopies.serve(read, last, result)))
+                        .toList();
+                object.changes().stream()
+                        .filter(one -> object.type() != Recount.Type.COUNTER
+                                && object.isUnique(one)
+                                && lasting.stream()
+                                        .anyMatch(read -> Recount.shows(read.value(), one)))
+                        .forEach(kept::add);
+            }
         }
+        long notKept = Recount.of(result).stream()
+                .flatMap(object -> object.changes().stream())
+                .filter(one -> one.ok() && (!kept.contains(one) || lost.contains(one.id())))
+                .map(Operation::id)
+                .distinct()
+                .count();
+        long locks = result.operations().stream()
+                .filter(one -> one.ok() && one.command().locks())
+                .count();
+        compare(lost.size(), notKept + locks, result, findings);
+        money(reads.get(0), result, findings);
     }
 
     /** Whether all nodes were up and clients were quiet for long enough. */
@@ -71,227 +97,81 @@ final class FinalReadsJudge implements Judge {
                 && result.setup().network().single().isEmpty();
     }
 
-    private static void objects(Result result, List<Operation> reads, Findings findings) {
-        long lost = 0;
-        long notKept = 0;
-        for (String key : FinalReads.keys(result.operations())) {
-            List<Operation> changes = result.operations().stream()
-                    .filter(one -> one.command().key().equals(key) && Changes.possible(one))
-                    .toList();
-            List<Operation> ofKey = reads.stream()
-                    .filter(read -> read.command().key().equals(key))
-                    .toList();
-            notKept += changes.stream().filter(Changes::acknowledged).count();
-            if (ofKey.isEmpty() || !Changes.ofOneType(changes)) {
-                continue;
-            }
-            notKept -= Survivors.of(changes, lasting(ofKey, changes, result))
-                    .kept()
-                    .size();
-            if (isComplete(ofKey, key, result)
-                    && !hidesData(changes, result)
-                    && !endsBeforeItsLog(ofKey, result)) {
-                Survivors survivors = Survivors.of(
-                        changes, ofKey.stream().map(Operation::value).toList());
-                // Replicas that do not merge may have equal sums of different additions.
-                boolean oneSum = result.run().trace().aftermath().finalState() != null
-                        || ofKey.stream().map(Operation::version).distinct().count() == 1;
-                lost += survivors.lost().size() + (survivors.shortSum() && oneSum ? 1 : 0);
-                findings.count(Count.FINAL_READS);
-            }
-        }
-        compare(lost, notKept, result, findings);
-    }
-
-    /** Whether the store holds data that no read shows: a deletion beside a sibling, a hint, the log of a witness. */
-    private static boolean hidesData(List<Operation> changes, Result result) {
-        Settings settings = result.setup().cluster().settings();
-        boolean siblings =
-                settings.has("versions") && !settings.choice("versions").equals("last-write-wins");
-        long hints = result.run()
-                .trace()
-                .of(Noted.class)
-                .mapToLong(noted -> !(noted.fact() instanceof Fact.Stored stored)
-                        ? 0
-                        : stored.holding() == Holding.HINTED
-                                ? 1
-                                : stored.holding() == Holding.DISCARDED ? -1 : 0)
-                .sum();
-        return hints > 0
-                || (siblings
-                        && changes.stream()
-                                .anyMatch(change -> change.command() instanceof Command.Delete))
-                || Result.versions(result.setup().cluster())
-                        .anyMatch(version ->
-                                version.has("witnesses") && version.number("witnesses") > 0);
-    }
-
-    /** Whether reads were decided in front of entries that had been chosen before. Acceptors still have these. */
-    private static boolean endsBeforeItsLog(List<Operation> reads, Result result) {
-        long first = reads.stream().mapToLong(Operation::invokedNanos).min().orElseThrow();
-        long last = reads.stream()
-                .mapToLong(read -> read.position().position())
-                .max()
-                .orElseThrow();
-        return reads.stream()
-                .anyMatch(read -> result.run()
-                        .trace()
-                        .of(Noted.class)
-                        .anyMatch(noted -> noted.atNanos() < first
-                                && noted.node().equals(read.servedBy())
-                                && noted.fact() instanceof Fact.Chosen chosen
-                                && chosen.proposal().position() > last));
-    }
-
-    /** What a leader of an earlier epoch has does not count, even if nothing ever stops it; nor does a copy in a cache. */
-    private static List<Value> lasting(
-            List<Operation> reads, List<Operation> changes, Result result) {
-        long latest =
-                reads.stream().mapToLong(read -> read.position().epoch()).max().orElseThrow();
-        Setup.Cluster cluster = result.setup().cluster();
-        Service.Homes homes = cluster.service(
-                        cluster.shards().of(reads.get(0).command().key()))
-                .homes();
-        return reads.stream()
-                .filter(read -> result.run().history().circumstances().leaderless()
-                        || read.position().epoch() == latest)
-                .filter(read -> changes.stream()
-                        .map(change -> homes.of(change.command()))
-                        .allMatch(origin -> origin == null || origin.equals(read.servedBy())))
-                .filter(read -> !hasLeftItsLog(read, result) && !isRepaired(read, result))
-                .map(Operation::value)
+    private static List<Operation> lost(Recount object, List<Operation> reads, Result result) {
+        Operation last = reads.get(reads.size() - 1);
+        boolean everywhere = result.transactions()
+                || reads.stream()
+                        .map(Operation::servedBy)
+                        .toList()
+                        .containsAll(result.setup()
+                                .cluster()
+                                .shards()
+                                .of(object.key())
+                                .nodes());
+        boolean byLeader = !result.run().history().circumstances().leaderless()
+                && FinalReads.isStrong(last, result)
+                && reads.stream().allMatch(read -> read.equals(last) || Changes.before(read, last));
+        List<Operation> missed = object.missed(last).stream()
+                .filter(one -> one.returnedNanos()
+                        <= reads.get(0).invokedNanos() - FinalReads.QUIET_NANOS / 2)
                 .toList();
-    }
-
-    /** Whether the node of a read took another version afterwards, since a final read at all replicas repaired it. */
-    private static boolean isRepaired(Operation read, Result result) {
-        return result.run().history().circumstances().leaderless()
-                && result.run()
-                        .trace()
-                        .of(Noted.class)
-                        .anyMatch(noted -> noted.atNanos() > read.returnedNanos()
-                                && noted.node().equals(read.servedBy())
-                                && noted.fact() instanceof Fact.Stored stored
-                                && stored.holding() == Holding.TAKEN);
-    }
-
-    /** Whether the node of a read has removed an entry that it had executed. Its state then shows what no log has. */
-    private static boolean hasLeftItsLog(Operation read, Result result) {
-        long executed = 0;
-        for (Noted noted : result.run()
-                .trace()
-                .of(Noted.class)
-                .filter(one -> one.node().equals(read.servedBy()))
-                .toList()) {
-            if (noted.fact() instanceof Fact.Truncate truncate
-                    && truncate.fromIndex() <= executed) {
-                return true;
-            }
-            executed = noted.fact() instanceof Fact.Apply apply
-                    ? apply.entry().position()
-                    : noted.fact() instanceof Fact.Recover ? 0 : executed;
+        if (object.type() == Recount.Type.COUNTER) {
+            // A sum does not name its parts, and replicas may have equal sums of different
+            // additions.
+            boolean oneSum = reads.stream().map(Operation::value).distinct().count() == 1
+                    && (result.run().trace().aftermath().finalState() != null
+                            || reads.stream().map(Operation::version).distinct().count() == 1);
+            boolean ownSum = object.changes().stream()
+                    .allMatch(one -> !one.ok() || Objects.equals(one.servedBy(), last.servedBy()));
+            return missed.stream()
+                    .limit((everywhere && oneSum) || (byLeader && ownSum) ? 1 : 0)
+                    .toList();
         }
-        return false;
-    }
-
-    /** Whether every replica answered from its own copy, or all are asked for each read. */
-    private static boolean isComplete(List<Operation> reads, String key, Result result) {
-        Setup.Cluster cluster = result.setup().cluster();
-        Shard shard = cluster.shards().of(key);
-        if (cluster.service(shard).answers() > 1) {
-            return true;
-        }
-        List<NodeId> ownCopies = reads.stream().map(Operation::servedBy).toList();
-        boolean asksOthers = cluster.settings().has("reads-from")
-                && !(cluster.settings().choice("reads-from").equals("all")
-                        && readsAtAllAndAtOne(result));
-        // A node may keep a copy for others and still not count itself among the replicas.
-        boolean sameRing = Result.versions(cluster)
-                        .map(version -> version.has("replicas") ? version.number("replicas") : 0)
-                        .distinct()
-                        .count()
-                == 1;
-        return ownCopies.containsAll(shard.nodes()) && !asksOthers && sameRing;
-    }
-
-    private static boolean readsAtAllAndAtOne(Result result) {
-        return result.setup().script().stream()
-                .filter(step -> FinalReads.isReader(step.client()))
-                .map(step ->
-                        step.level() == null ? "" : step.level().text().replace("eventual", "one"))
-                .toList()
-                .containsAll(List.of("one", "all"));
+        List<List<Operation>> byRead = reads.stream().map(object::missed).toList();
+        return missed.stream()
+                // In a set that merges, a removal concerns only the insertions that its node has.
+                .filter(one -> (byLeader && Objects.equals(one.servedBy(), last.servedBy()))
+                        || (everywhere
+                                && !(one.command() instanceof Command.Remove)
+                                && byRead.stream().allMatch(some -> some.contains(one))))
+                .toList();
     }
 
     private static void compare(long atLeast, long atMost, Result result, Findings findings) {
         String protocol = result.setup().cluster().protocol().name();
         double said = result.judged().measure("lost-writes");
-        if (atLeast > 0) {
-            findings.count(Count.LOSS_SEEN);
-        }
-        if (said < atLeast || (atLeast > 0 && !result.is("durability", Status.INVALID))) {
+        if (atLeast > 0 && !(said >= atLeast)) {
             findings.defect(
-                    "a loss is not reported with " + protocol,
+                    (result.is("durability", Status.VALID)
+                                    ? "durability holds against the final reads with "
+                                    : "a loss is not reported with ")
+                            + protocol,
                     "lost-writes " + said + ", but reads lack " + atLeast);
-        } else if (said > atMost || (said == 0 && result.is("durability", Status.INVALID))) {
+        } else if (said > atMost) {
             findings.defect("a loss is invented with " + protocol, result.reason("durability"));
         }
     }
 
-    // Transactions
-
-    /** Whether a transaction without an answer may have written the same value. Then the value does not show this write. */
-    private static boolean hasUnansweredTwin(Action write, Result result) {
-        return result.operations().stream()
-                .filter(one -> one.outcome() == Outcome.INFO)
-                .flatMap(one -> ((Command.Transaction) one.command()).statements().stream())
-                .anyMatch(statement -> statement instanceof Statement.Write twin
-                        && twin.key().equals(write.key())
-                        && Value.of(twin.value()).equals(write.value()));
-    }
-
-    private static void transactions(Result result, List<Action> reads, Findings findings) {
-        Map<String, Value> values = new HashMap<>();
-        reads.forEach(read -> values.put(read.key(), read.value()));
-        if (!values.keySet().containsAll(FinalReads.keys(result.operations()))
-                || mayReadThePast(result)) {
+    private static void money(Operation read, Result result, Findings findings) {
+        double missing = result.judged().measure("missing-money");
+        if (Double.isNaN(missing)
+                || !(read.value() instanceof Value.Actions balances)
+                || findings.exempts(
+                        Exemption.UNANSWERED,
+                        !balances.actions().stream()
+                                .map(Action::key)
+                                .toList()
+                                .containsAll(FinalReads.keys(result.operations())))
+                || findings.exempts(Exemption.LIES, result.hasLies())
+                || findings.exempts(Exemption.DIFFERENT_STARTS, !ValuesJudge.startsAlike(result))
+                || findings.exempts(Exemption.OLD_SNAPSHOT, mayReadThePast(result))) {
             return;
         }
-        findings.count(Count.FINAL_READS);
-        List<Operation> committed = result.operations().stream()
-                .filter(one -> !writes(one).isEmpty())
-                .toList();
-        Set<String> registers = new TreeSet<>();
-        result.operations()
-                .forEach(one -> ((Command.Transaction) one.command())
-                        .statements().stream()
-                                .filter(statement -> statement.writes()
-                                        && !(statement instanceof Statement.Append))
-                                .forEach(statement -> registers.add(statement.target())));
-        long lost = committed.stream()
-                .filter(one -> writes(one).stream()
-                        .anyMatch(write -> lacks(
-                                values.getOrDefault(write.key(), Value.NIL),
-                                write,
-                                registers,
-                                result)))
-                .count();
-        long kept = committed.stream()
-                .filter(one ->
-                        writes(one).stream().noneMatch(write -> hasUnansweredTwin(write, result)))
-                .filter(one -> ClientsView.tellsAll(result)
-                        && writes(one).stream()
-                                .allMatch(write -> ValuesJudge.parts(
-                                                values.getOrDefault(write.key(), Value.NIL))
-                                        .anyMatch(write.value()::equals)))
-                .count();
-        compare(lost, committed.size() - kept, result, findings);
-        double missing = result.judged().measure("missing-money");
         long initial = Changes.number(ValuesJudge.initially(result));
-        long gone = values.values().stream()
-                .mapToLong(value -> initial - Changes.number(value))
+        long gone = balances.actions().stream()
+                .mapToLong(one -> initial - Changes.number(one.value()))
                 .sum();
-        if (!Double.isNaN(missing) && missing != gone) {
+        if (missing != gone) {
             findings.defect("missing-money differs", missing + ", but the reads lack " + gone);
         }
     }
@@ -308,21 +188,5 @@ final class FinalReadsJudge implements Judge {
                 && cluster.nodes().size() > 1
                 && (failures.contains(FailureMode.STORAGE_LOSS)
                         || failures.contains(FailureMode.WRONG_CLOCKS));
-    }
-
-    /** A list lacks an item; a register lacks all writes if it holds a first value that no transaction can have written. */
-    private static boolean lacks(Value value, Action write, Set<String> registers, Result result) {
-        return registers.contains(write.key())
-                ? value.equals(ValuesJudge.initially(result))
-                        && (value.equals(Value.NIL) || ClientsView.tellsAll(result))
-                : ValuesJudge.parts(value).noneMatch(write.value()::equals);
-    }
-
-    private static List<Action> writes(Operation operation) {
-        return operation.value() instanceof Value.Actions done
-                ? done.actions().stream()
-                        .filter(action -> action.kind().writes())
-                        .toList()
-                : List.of();
     }
 }

@@ -58,6 +58,7 @@ class GeneratedScenariosTest {
             }
         }
         assertThat(tally.all(Count.RAN)).isGreaterThan(900);
+        assertThat(tally.all(Count.DAMAGE)).isGreaterThan(250);
         for (Count count : Count.values()) {
             assertThat(tally.all(count)).as("%s", count).isPositive();
         }

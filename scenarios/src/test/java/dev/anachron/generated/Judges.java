@@ -25,6 +25,10 @@ final class Judges {
             new BruteForceJudge(),
             new FinalReadsJudge(),
             new NumbersJudge(),
+            new StalenessJudge(),
+            new AvailabilityJudge(),
+            new ContradictionsJudge(),
+            new PairsJudge(),
             new ReplayJudge());
 
     /** A generated scenario has a few thousand events. One with this many is in a loop that takes no time. */

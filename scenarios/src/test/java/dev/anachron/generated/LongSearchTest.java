@@ -26,6 +26,9 @@ class LongSearchTest {
     private static final Path FOLDER = Path.of("target", "generated");
     private static final int PROGRESS_EVERY = 10_000;
 
+    /** A search of this many scenarios meets each kind of damage with each protocol and type of object. */
+    private static final int ENOUGH_FOR_ALL = 40_000;
+
     private final Tally tally = new Tally();
 
     /** By kind of defect, the first scenario that has it. */
@@ -59,6 +62,11 @@ class LongSearchTest {
                             .orElse(found.getKey()));
         }
         assertThat(defects).isEmpty();
+        if (tally.all(Findings.Count.RAN) >= ENOUGH_FOR_ALL) {
+            assertThat(tally.unproven()).as("judges that had nothing to prove").isEmpty();
+            assertThat(4 * tally.all(Findings.Count.DAMAGE))
+                    .isGreaterThan(tally.all(Findings.Count.RAN));
+        }
         assertThat(tally.all(Findings.Count.RAN) + tally.all(Findings.Count.REFUSED))
                 .isEqualTo(last - Long.parseLong(range[0]) + 1);
     }

@@ -48,7 +48,7 @@ final class NumbersJudge implements Judge {
                 findings.defect(measure + " differs from the history", said + ", counted " + right);
             }
         });
-        bounds(result, reads, findings);
+
         implied(result, findings);
     }
 
@@ -111,7 +111,7 @@ final class NumbersJudge implements Judge {
                     sum += Changes.before(change, read) ? add.delta() : 0;
                 } else if (Changes.before(change, read)
                         && isItem(change, read, changes)
-                        && !Survivors.shows(read.value(), change)) {
+                        && !Recount.shows(read.value(), change)) {
                     items++;
                 }
             }
@@ -131,40 +131,5 @@ final class NumbersJudge implements Judge {
                                 .noneMatch(other -> other.command() instanceof Command.Remove remove
                                         && remove.item().equals(insert.item())
                                         && !Changes.before(read, other)));
-    }
-
-    /** Numbers that depend on the inside of the store lie between bounds that the history gives. */
-    private static void bounds(Result result, List<Operation> reads, Findings findings) {
-        double availability = result.judged().measure("availability");
-        boolean failures = result.operations().stream().anyMatch(one -> !one.ok());
-        boolean answers = result.operations().stream().anyMatch(Operation::ok);
-        if (availability < 0
-                || availability > 1
-                || (!failures && availability < 1)
-                || (!answers && availability > 0)) {
-            findings.defect("availability differs from the history", Double.toString(availability));
-        }
-        double stale = result.judged().measure("stale-reads");
-        long certain = result.hasLies() || !result.onlyData()
-                ? 0
-                : reads.stream()
-                        .filter(read -> isStale(read, result.operations()))
-                        .count();
-        if (stale < certain || stale > reads.size()) {
-            findings.defect(
-                    "stale-reads differs from the history with "
-                            + result.setup().cluster().protocol().name(),
-                    stale + ", counted at least " + certain);
-        }
-    }
-
-    /** Whether a read of a register returned a value that an acknowledged write had replaced before the read began. */
-    private static boolean isStale(Operation read, List<Operation> all) {
-        List<Operation> changes = all.stream()
-                .filter(one -> one.command().key().equals(read.command().key()) && !one.isRead())
-                .toList();
-        return changes.stream().allMatch(one -> one.command() instanceof Command.Write)
-                && Survivors.of(changes, List.of(read.value())).lost().stream()
-                        .anyMatch(write -> write.returnedNanos() < read.invokedNanos());
     }
 }

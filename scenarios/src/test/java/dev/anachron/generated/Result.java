@@ -1,5 +1,8 @@
 package dev.anachron.generated;
 
+import dev.anachron.base.Command;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
@@ -10,7 +13,10 @@ import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.spi.Request;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.TraceEvent.Delivered;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,6 +46,39 @@ record Result(Document document, Loaded loaded, Judged judged) {
         Setup.Cluster cluster = setup().cluster();
         return !cluster.protocol().keepsSessions(cluster.settings())
                 && !cluster.service(cluster.shards().all().get(0)).keepsLocks();
+    }
+
+    /** The objects whose missed changes can be recounted. */
+    List<Recount> recounted(Findings findings) {
+        return Recount.of(this).stream()
+                .filter(object -> !findings.exempts(
+                        Exemption.DIFFERENT_STARTS, !ValuesJudge.startsAlike(this)))
+                .filter(object -> !findings.exempts(
+                        Exemption.MIXED_TYPES, object.type() == Recount.Type.MIXED))
+                .filter(object -> !findings.exempts(
+                        Exemption.REPEATED_SUBTRACTION,
+                        object.changes().stream().anyMatch(one -> Recount.delta(one) < 0)
+                                && repeatsSubtraction()))
+                .toList();
+    }
+
+    private boolean repeatsSubtraction() {
+        Set<List<Object>> arrived = new HashSet<>();
+        return run().trace()
+                .of(Delivered.class)
+                .anyMatch(event -> event.message() instanceof Request request
+                        && request.command() instanceof Command.Add add
+                        && add.delta() < 0
+                        && !arrived.add(List.of(request.client(), request.serial())));
+    }
+
+    /** A measure of another run, or of a part of this one. */
+    static double measure(String name, Dossier run) {
+        return Measures.ALL.stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .measure(run);
     }
 
     /** Null if the run was not judged for this promise. */

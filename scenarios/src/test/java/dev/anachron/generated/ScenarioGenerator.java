@@ -31,13 +31,19 @@ public final class ScenarioGenerator {
     /** The share of scenarios that aim at a promise, in percent. */
     private static final int AIMED = 20;
 
+    /** One in this many scenarios aims at damage. */
+    private static final int DAMAGING_EVERY = 3;
+
     /** Clusters without details are few, so each is loaded once. */
     private static final Map<Object, Optional<Setup>> BARE = new ConcurrentHashMap<>();
 
     private final Draws draws;
     private final ClusterGenerator clusters;
 
-    private ScenarioGenerator(Random random) {
+    private final boolean damaging;
+
+    private ScenarioGenerator(Random random, boolean damaging) {
+        this.damaging = damaging;
         this.draws = new Draws(random);
         this.clusters = new ClusterGenerator(draws);
     }
@@ -49,7 +55,9 @@ public final class ScenarioGenerator {
 
     /** The same scenario for the same number. Neighbouring numbers are mixed first, or they would begin with the same draws. */
     public static Document numbered(long number) {
-        return new ScenarioGenerator(new Random(new SplittableRandom(number).nextLong()))
+        return new ScenarioGenerator(
+                        new Random(new SplittableRandom(number).nextLong()),
+                        number % DAMAGING_EVERY == 2)
                 .scenario();
     }
 
@@ -108,15 +116,17 @@ public final class ScenarioGenerator {
     }
 
     private Document completed(Document cluster, Parties parties) {
-        boolean finalReads = draws.percent(30);
-        boolean scripted = draws.percent(45);
+        boolean finalReads = draws.percent(damaging ? 65 : 30);
+        boolean scripted = draws.percent(damaging ? 30 : 45);
         List<WorkloadKind> workloads = scripted ? List.of() : served(cluster, parties);
         int steps = scripted ? draws.between(3, 10) : draws.percent(20) ? draws.between(1, 4) : 0;
         FaultGenerator faults = new FaultGenerator(draws, parties, finalReads);
         Document whole = cluster.with("network", clusters.network(parties, !finalReads))
                 .with("clients", new ClientGenerator(draws, parties).clients(workloads))
                 .with("script", new ScriptGenerator(draws, parties).steps(steps))
-                .with("faults", faults.faults());
+                .with(
+                        "faults",
+                        damaging ? new DamageGenerator(draws, parties).faults() : faults.faults());
         if (draws.percent(10)) {
             whole = whole.with("nemesis", faults.nemesis());
         }

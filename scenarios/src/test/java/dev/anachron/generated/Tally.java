@@ -4,6 +4,7 @@ import dev.anachron.generated.Findings.Count;
 
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
@@ -15,7 +16,29 @@ import java.util.stream.Collectors;
 final class Tally {
     private final SortedMap<String, Map<Count, Integer>> byProtocol = new TreeMap<>();
 
+    private final SortedMap<Exemption, Integer> exemptions = new TreeMap<>();
+
+    /** By protocol, type of object and kind of damage, the number of scenarios that had this damage. */
+    private final SortedMap<String, Integer> proofs = new TreeMap<>();
+
+    /** The protocols and types of objects for which a judge never had anything to prove. */
+    synchronized List<String> unproven() {
+        return proofs.entrySet().stream()
+                .filter(one -> one.getValue() == 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     synchronized void add(Findings findings) {
+        findings.exemptions().forEach(one -> exemptions.merge(one, 1, Integer::sum));
+        findings.subjects().forEach((subject, found) -> {
+            if (subject.type() != Recount.Type.MIXED) {
+                proofs.merge(
+                        findings.protocol() + " " + subject.type() + " " + subject.damage(),
+                        found ? 1 : 0,
+                        Integer::sum);
+            }
+        });
         Map<Count, Integer> counts = byProtocol.computeIfAbsent(
                 findings.protocol(), unused -> new EnumMap<>(Count.class));
         findings.counts().forEach(count -> counts.merge(count, 1, Integer::sum));
@@ -39,7 +62,8 @@ final class Tally {
         byProtocol
                 .keySet()
                 .forEach(protocol -> table.append(row(protocol, count -> of(protocol, count))));
-        return table.append(row("all", this::all)).toString();
+        return table + row("all", this::all) + "\nScenarios with exemptions: " + exemptions
+                + "\nScenarios with damage: " + proofs + "\n";
     }
 
     private static String row(String name, Function<Count, Object> cell) {

@@ -1,0 +1,161 @@
+package dev.anachron.generated;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Statement;
+import dev.anachron.generated.Findings.Count;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Availability and the longest outage lie between the bounds that waits and stopped nodes give. */
+final class AvailabilityJudge implements Judge {
+    /** A client with the usual time-out gives up after this long. */
+    private static final long TIMEOUT_NANOS = SimTime.SECOND;
+
+    private static final long PROMPT_NANOS = SimTime.millis(50);
+    private static final double ROUNDING = 1e-9;
+
+    @Override
+    public void judge(Result result, Findings findings) {
+        if (result.operations().isEmpty()) {
+            return;
+        }
+        long endNanos = result.run().simulatedNanos();
+        double availability = result.judged().measure("availability");
+        double longestMillis = result.judged().measure("unavailable-for");
+        List<Long> down = timesWithoutNode(result);
+        List<Long> waits = result.operations().stream()
+                .filter(one -> showsOutage(one, endNanos))
+                .map(one -> waitNanos(one, endNanos))
+                .toList();
+        long clients =
+                result.operations().stream().map(Operation::client).distinct().count();
+        String said = availability + " and " + longestMillis + " ms";
+        if (!(availability <= 1 - sum(down) / endNanos + ROUNDING)) {
+            findings.defect(
+                    availability == 1
+                            ? "always available, although no node was up"
+                            : "available while no node was up",
+                    said);
+        }
+        if (!(availability <= 1 - sum(waits) / clients / endNanos + ROUNDING)) {
+            findings.defect("available while clients waited", said);
+        }
+        if (Stream.concat(down.stream(), waits.stream())
+                .anyMatch(nanos -> !(SimTime.toMillis(nanos) <= longestMillis))) {
+            findings.defect("unavailable-for is too short", said);
+        }
+        if (!(SimTime.toMillis(longestFailuresNanos(result)) <= longestMillis)) {
+            findings.defect("a series of failures is longer than unavailable-for", said);
+        }
+        if ((availability == 1) != (longestMillis == 0)
+                || availability < 0
+                || longestMillis / clients
+                        > (1 - availability + ROUNDING) * SimTime.toMillis(endNanos)) {
+            findings.defect("availability contradicts unavailable-for", said);
+        }
+        boolean undisturbed = result.run().faults().isEmpty();
+        if (undisturbed
+                && availability > 0
+                && result.operations().stream()
+                        .allMatch(one -> !one.ok() && showsOutage(one, endNanos))) {
+            findings.defect("available without any answer", said);
+        }
+        if (availability < 1
+                && result.operations().stream()
+                        .allMatch(one -> one.ok() && one.latencyNanos() < PROMPT_NANOS)
+                && result.setup().cluster().shards().all().stream()
+                        .allMatch(shard -> timesWithout(shard.nodes(), result).isEmpty())) {
+            findings.defect("an outage is invented", said);
+        }
+        boolean outage = !down.isEmpty()
+                || result.operations().stream()
+                        .anyMatch(one -> !one.ok() && one.returnedNanos() <= endNanos);
+        if (outage) {
+            findings.count(Count.OUTAGE);
+        }
+        Recount.of(result)
+                .forEach(object -> findings.compared(Count.OUTAGE, object.type(), outage));
+    }
+
+    private static boolean showsOutage(Operation one, long endNanos) {
+        long ownNanos = one.command() instanceof Command.Transaction transaction
+                ? transaction.statements().stream()
+                        .mapToLong(step -> step instanceof Statement.Wait wait ? wait.nanos() : 0)
+                        .sum()
+                : 0;
+        return (!one.ok() && one.returnedNanos() <= endNanos)
+                || waitNanos(one, endNanos) - ownNanos >= TIMEOUT_NANOS;
+    }
+
+    /** The longest time in which a client kept asking one shard, and had only failures. */
+    private static long longestFailuresNanos(Result result) {
+        Map<List<Object>, List<Operation>> series = new HashMap<>();
+        long longest = 0;
+        for (Operation one : result.operations()) {
+            List<Operation> failures = series.computeIfAbsent(
+                    List.of(
+                            one.client(),
+                            result.setup().cluster().shards().of(one.command().key())),
+                    unused -> new ArrayList<>());
+            if (one.ok()
+                    || (!failures.isEmpty()
+                            && one.invokedNanos()
+                                            - failures.get(failures.size() - 1).returnedNanos()
+                                    > TIMEOUT_NANOS)) {
+                failures.clear();
+            }
+            if (!one.ok() && one.returnedNanos() != SimTime.NEVER) {
+                failures.add(one);
+                longest =
+                        Math.max(longest, one.returnedNanos() - failures.get(0).invokedNanos());
+            }
+        }
+        return longest;
+    }
+
+    private static long waitNanos(Operation one, long endNanos) {
+        return Math.min(one.returnedNanos(), endNanos) - one.invokedNanos();
+    }
+
+    private static double sum(List<Long> nanos) {
+        return nanos.stream().mapToDouble(one -> one).sum();
+    }
+
+    private static List<Long> timesWithoutNode(Result result) {
+        return timesWithout(result.setup().cluster().nodes(), result);
+    }
+
+    /** The lengths of the times in which all these nodes were down or paused. */
+    private static List<Long> timesWithout(List<NodeId> nodes, Result result) {
+        List<Long> lengths = new ArrayList<>();
+        Set<NodeId> stopped = new HashSet<>();
+        long sinceNanos = 0;
+        for (ProcessChanged change :
+                result.run().trace().of(ProcessChanged.class).toList()) {
+            boolean before = stopped.containsAll(nodes);
+            switch (change.change()) {
+                case CRASHED, PAUSED, REFUSED -> stopped.add(change.node());
+                case RESTARTED, RESUMED -> stopped.remove(change.node());
+            }
+            if (!before) {
+                sinceNanos = change.atNanos();
+            } else if (!stopped.containsAll(nodes)) {
+                lengths.add(change.atNanos() - sinceNanos);
+            }
+        }
+        if (stopped.containsAll(nodes)) {
+            lengths.add(result.run().simulatedNanos() - sinceNanos);
+        }
+        return lengths;
+    }
+}
