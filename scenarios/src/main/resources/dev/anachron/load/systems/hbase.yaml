@@ -7,6 +7,7 @@ settings:
   replication: { is: semi-sync, source: "ours: the write-ahead log is a file in HDFS with several copies, so that another region server can continue it; here a backup must have a change before it is acknowledged" }
   failover-after: { is: 90s..95s, source: "hbase-default.xml: zookeeper.session.timeout is 90000; when the session of a region server ends, its regions are assigned to others" }
   fencing: { is: lease, source: "ours: a region server without a ZooKeeper session stops itself" }
+  backup-ahead: { is: resyncs, source: "ours: replicas serve the primary's files and have none of their own (HBASE-10352), so they cannot keep what it has lost" }
 levels:
   STRONG:
     reads: { level: strong, routing: leader }

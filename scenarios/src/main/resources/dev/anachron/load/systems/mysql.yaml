@@ -7,6 +7,7 @@ settings:
   replication: { is: async, source: "the same: replication is asynchronous by default" }
   failover: { is: none, source: "Reference manual, Switching sources during failover: an operator promotes a replica" }
   fencing: { is: none, source: "ours: without failover there is no second source" }
+  backup-ahead: { is: stops, source: "Error 1236, 'Replica has more GTIDs than the source has': a source that has lost the end of its binary log refuses the replica" }
 options:
   innodb_snapshot_isolation:
     "off": { is: { isolation-settings: {} }, source: "MySQL has no such variable, and in MariaDB 10.11 it is off by default" }
@@ -39,6 +40,7 @@ measured:
     - ["the same with innodb_snapshot_isolation", "write skew, no lost update", "the same", "none in 113 scripts"]
     - ["serializable", "waits and deadlocks instead of anomalies", "the same", "6 of 113 scripts differ in their deadlocks or victims"]
 left-out:
+  - "A replica always notices here that its source has lost transactions. The check there compares only GTIDs, which the source may have used again by then."
   - "At serializable, InnoDB locks the whole gap between two index records, so inserts into disjoint ranges can deadlock. Here a lock covers exactly the names that were read."
   - "At serializable, a transaction that writes a row that it has read goes ahead of waiting writers here. MariaDB 10.11 can report a deadlock instead. InnoDB also counts table locks and pages when it chooses the victim."
   - "A lock wait time-out aborts the transaction here; there only the statement. At read uncommitted, a read by a condition does not find uncommitted inserts here."

@@ -9,13 +9,14 @@ settings:
   replication: { is: semi-sync, source: "the value on of synchronous_commit, with synchronous_standby_names = 'ANY 1 (*)'" }
   acks: { is: 1, source: "synchronous_standby_names = 'ANY 1 (*)'" }
   replay-after: { is: 0ms, source: "Documentation, 27.2.5 and 27.4: a standby replays what it has received, whether or not a client was told of it; set a duration for a standby that is busy" }
+  backup-ahead: { is: stops, source: "walsender.c: the primary refuses a standby whose starting point 'is ahead of the WAL flush position of this server'" }
 options:
   synchronous_commit:
     "on": { is: { settings: { replication: semi-sync, acks: 1 } }, source: "Documentation, 20.5.1: waits until a synchronous standby has flushed the commit record" }
     remote_apply: { is: { settings: { replication: semi-sync, acks: 1, backups-acknowledge: applied } }, source: "the same: waits until a synchronous standby has replayed the commit record, so that queries there see it" }
     remote_write: { is: { settings: { replication: semi-sync, acks: 1, backups-acknowledge: received } }, source: "the same: waits until a synchronous standby has received the commit record and written it to its file system, not flushed it" }
     local: { is: { settings: { replication: async } }, source: "the same: waits for the local flush only" }
-    "off": { is: { settings: { replication: async }, disk: { sync: 600ms } }, source: "the same: waits for nothing; up to three times wal_writer_delay, which is 200 ms, can be lost (30.4, Asynchronous commit)" }
+    "off": { is: { settings: { replication: async, backup-ahead: resyncs }, disk: { sync: 600ms } }, source: "the same: waits for nothing; up to three times wal_writer_delay, which is 200 ms, can be lost (30.4, Asynchronous commit)" }
 levels:
   primary:
     reads: { level: strong, routing: leader }
@@ -48,4 +49,5 @@ left-out:
   - "After the primary restarts, standbys follow it at once here; there they wait for wal_retrieve_retry_interval, 5 s, and synchronous commits with them."
   - "With remote_write a crash of a standby's process here loses what it had not saved yet; there only a crash of its machine does."
   - "synchronous_commit is here the cluster's, there each transaction's. Queries on a standby do not hold up its replay here."
+  - "The primary sends only flushed WAL, so a power cut leaves no standby ahead of it. With off it sends at once here, and standbys drop what it loses, even after a rollback of its disk."
   - "With off, a crash of the process here loses nothing that the page cache has; there it does. Promotion by hand, timelines, replication slots."

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * One entry of the log that a primary sends to its backups.
  *
  * @param version its position, from 1, and the epoch in which a primary created it
+ * @param author the primary that created it
  * @param content its content
  */
-record Entry(Version version, Content content) implements Kept {
+record Entry(Version version, Incarnation author, Content content) implements Kept {
     /** The content of an entry. */
     sealed interface Content extends Described {}
 
@@ -49,7 +50,7 @@ record Entry(Version version, Content content) implements Kept {
         if (content instanceof Change honest) {
             Command other = honest.command().forged(random);
             if (other != null) {
-                return new Entry(version, new Change(honest.client(), honest.serial(), other));
+                return new Entry(version, author, new Change(honest.client(), honest.serial(), other));
             }
         }
         return null;

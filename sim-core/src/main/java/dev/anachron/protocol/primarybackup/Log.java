@@ -1,5 +1,6 @@
 package dev.anachron.protocol.primarybackup;
 
+import org.jspecify.annotations.Nullable;
 import dev.anachron.base.Version;
 
 import java.util.ArrayList;
@@ -34,6 +35,19 @@ final class Log {
     /** Whether the log has exactly this entry. It always has the one before the first. */
     boolean has(Version entry) {
         return versionAt(entry.position()).equals(entry);
+    }
+
+    /** The same, but not if its primary has given this version to another entry before or after a restart. */
+    boolean has(Version entry, @Nullable Incarnation author) {
+        Incarnation own = authorAt(entry.position());
+        boolean reused = own != null && author != null && (own.precedes(author) || author.precedes(own));
+        return has(entry) && !reused;
+    }
+
+    /** Null if the log has no such position. */
+    @Nullable
+    Incarnation authorAt(long position) {
+        return position < 1 || position > entries.size() ? null : get(position).author();
     }
 
     List<Entry> from(long position) {

@@ -34,6 +34,8 @@ final class Primary implements Role {
     private final Map<NodeId, Progress> backups = new LinkedHashMap<>();
     private final Map<NodeId, Waiting> waiting = new LinkedHashMap<>();
 
+    final Incarnation incarnation;
+
     /**
      * The length of its log when its epoch began. Until all of this counts as done, its state may
      * be behind.
@@ -53,7 +55,8 @@ final class Primary implements Role {
     /** Whether the timer runs after which it stops waiting for acknowledgements. */
     boolean impatient;
 
-    Primary(List<NodeId> backups, long lastPosition) {
+    Primary(Incarnation incarnation, List<NodeId> backups, long lastPosition) {
+        this.incarnation = incarnation;
         this.inherited = lastPosition;
         backups.forEach(backup -> this.backups.put(backup, new Progress(lastPosition + 1)));
     }

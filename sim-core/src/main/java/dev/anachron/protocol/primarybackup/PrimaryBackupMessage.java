@@ -1,5 +1,6 @@
 package dev.anachron.protocol.primarybackup;
 
+import org.jspecify.annotations.Nullable;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
@@ -17,13 +18,14 @@ sealed interface PrimaryBackupMessage extends Message {
     // A primary and its backups
 
     /**
-     * Primary to backup: append these entries; without entries, a heartbeat.
+     * Primary to backup: append these entries, with which my log ends; without entries, a heartbeat.
      *
      * @param previous the entry before the first of {@code entries}
+     * @param previousAuthor the primary that created that entry; null at the start of the log
      * @param done the position up to which changes count as done, so that clients may be answered
      * @param sentNanos when it was sent, by the primary's clock; the answer repeats it
      */
-    record Replicate(long epoch, Version previous, List<Entry> entries, long done, long sentNanos)
+    record Replicate(long epoch, Incarnation sender, Version previous, @Nullable Incarnation previousAuthor, List<Entry> entries, long done, long sentNanos)
             implements PrimaryBackupMessage {
         long lastPosition() {
             return previous.position() + entries.size();
@@ -36,10 +38,10 @@ sealed interface PrimaryBackupMessage extends Message {
                 Entry forged = others.get(i).forged(random);
                 if (forged != null) {
                     others.set(i, forged);
-                    return new Replicate(epoch, previous, others, done, sentNanos);
+                    return new Replicate(epoch, sender, previous, previousAuthor, others, done, sentNanos);
                 }
             }
-            return new Replicate(epoch, previous, entries, done + random.between(1, 9), sentNanos);
+            return new Replicate(epoch, sender, previous, previousAuthor, entries, done + random.between(1, 9), sentNanos);
         }
 
         @Override

@@ -42,6 +42,14 @@ final class Reasons {
         out.refuses(primary, to -> to.word("its log lacked earlier entries"));
     }
 
+    void refusesLostEntries(NodeId primary, Outbox out) {
+        out.refuses(primary, to -> to.word("the primary had since lost and replaced these entries"));
+    }
+
+    void keepsLostEntries(NodeId primary, Outbox out) {
+        out.refuses(primary, to -> to.word("it had stopped replicating, since it had entries that the primary had lost"));
+    }
+
     void waitsForReplay(NodeId primary, Outbox out) {
         out.waits(primary, to -> to.word("its replay of the log, before it acknowledged a change"));
     }

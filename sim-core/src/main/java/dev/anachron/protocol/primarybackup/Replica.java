@@ -65,8 +65,12 @@ final class Replica {
         }
         boolean fresh = context.saved().isEmpty();
         this.role = primary
-                ? new Primary(context.peers(), log.lastPosition())
+                ? newPrimary(context.peers())
                 : new Backup(fresh ? first : null);
+    }
+
+    private Primary newPrimary(List<NodeId> backups) {
+        return new Primary(new Incarnation(self(), nowNanos()), backups, log.lastPosition());
     }
 
     void start(Outbox out) {
@@ -131,10 +135,10 @@ final class Replica {
         epoch = newEpoch;
         save(new Kept.View(epoch, true), out);
         List<NodeId> backups = has(Bug.NO_BACKUPS_AFTER_PROMOTION) ? List.of() : context.peers();
-        Primary primary = new Primary(backups, log.lastPosition());
+        Primary primary = newPrimary(backups);
         become(primary, out);
         out.cancelTimer(Suspect.ONLY);
-        append(new Entry.EpochBegins(), out);
+        append(primary, new Entry.EpochBegins(), out);
         return primary;
     }
 
@@ -207,8 +211,8 @@ final class Replica {
 
     // The log and the state
 
-    void append(Entry.Content content, Outbox out) {
-        store(new Entry(new Version(epoch, log.lastPosition() + 1), content), out);
+    void append(Primary primary, Entry.Content content, Outbox out) {
+        store(new Entry(new Version(epoch, log.lastPosition() + 1), primary.incarnation, content), out);
     }
 
     void store(Entry entry, Outbox out) {
@@ -237,7 +241,7 @@ final class Replica {
     }
 
     /**
-     * Failback: removes the entries that the new timeline does not have, and returns the state to
+     * Removes the entries that the primary does not have, and returns the state to
      * the point where both logs diverged, as {@code pg_rewind} does.
      */
     void truncate(long from, Outbox out) {

@@ -22,6 +22,9 @@ final class Replication {
     private final Replica replica;
     private final Rules rules;
 
+    /** The primary from which this backup takes nothing more, since it has lost entries. */
+    private @Nullable Incarnation refused;
+
     Replication(Replica replica) {
         this.replica = replica;
         this.rules = replica.rules;
@@ -41,8 +44,30 @@ final class Replication {
             return;
         }
         replica.hear(from, message.epoch(), out);
+        if (LostEntries.areResentBy(message, replica.log)) {
+            replica.reasons.refusesLostEntries(from, out);
+        } else if (stopsFollowing(message)) {
+            replica.reasons.keepsLostEntries(from, out);
+            replica.doneUpTo(replica.log.lastPosition(), out); // it still replays what it has
+        } else {
+            copy(from, message, out);
+        }
+    }
+
+    /**
+     * Replication ends with an error if a backup is ahead of its primary (PostgreSQL, walsender.c: "ahead of the WAL flush
+     * position"; MySQL: "Replica has more GTIDs than the source has").
+     */
+    private boolean stopsFollowing(Replicate message) {
+        if (rules.backupAhead() == Rules.BackupAhead.STOPS && LostEntries.areIn(replica.log, message)) {
+            refused = message.sender();
+        }
+        return message.sender().equals(refused);
+    }
+
+    private void copy(NodeId from, Replicate message, Outbox out) {
         replica.hasHeardOf(message.lastPosition());
-        if (!replica.log.has(message.previous())) {
+        if (!replica.log.has(message.previous(), message.previousAuthor())) {
             replica.reasons.refusesEntries(from, out);
             long resumeAt = replica.log.resumeAt(message.previous().position());
             out.send(from, new Missing(replica.epoch(), resumeAt));
@@ -50,6 +75,10 @@ final class Replication {
         }
         for (Entry entry : message.entries()) {
             accept(entry, out);
+        }
+        if (LostEntries.areIn(replica.log, message)) {
+            // Redis, "Safety of replication when master has persistence turned off".
+            replica.truncate(message.lastPosition() + 1, out);
         }
         boolean shows = rules.acknowledges() == Acknowledges.APPLIED;
         if (rules.replays() && message.lastPosition() > replica.done()) {
@@ -87,7 +116,7 @@ final class Replication {
 
     /** The primary's entry replaces another one at its position, and all that follow this one. */
     private void accept(Entry entry, Outbox out) {
-        if (replica.log.has(entry.version())) {
+        if (replica.log.has(entry.version(), entry.author())) {
             return;
         }
         if (entry.position() <= replica.log.lastPosition()) {
@@ -129,18 +158,18 @@ final class Replication {
         for (NodeId backup : primary.backups()) {
             Primary.Progress progress = primary.find(backup);
             if (progress != null) {
-                send(backup, progress, out);
+                send(primary, backup, progress, out);
             }
         }
     }
 
-    private void send(NodeId backup, Primary.Progress progress, Outbox out) {
+    private void send(Primary primary, NodeId backup, Primary.Progress progress, Outbox out) {
         Log log = replica.log;
         out.send(
                 backup,
                 new Replicate(
                         replica.epoch(),
-                        log.versionAt(progress.next - 1),
+                        primary.incarnation, log.versionAt(progress.next - 1), log.authorAt(progress.next - 1),
                         log.from(progress.next),
                         replica.done(),
                         replica.nowNanos()));
@@ -149,7 +178,7 @@ final class Replication {
 
     void onAcknowledge(NodeId backup, Acknowledge message, Outbox out) {
         Primary.Progress progress = progressOf(backup, message);
-        if (progress != null && replica.role() instanceof Primary primary) {
+        if (progress != null && replica.role() instanceof Primary primary && !LostEntries.areAcknowledgedBy(message, primary, replica.log)) {
             progress.acknowledged = Math.max(progress.acknowledged, message.upTo());
             progress.heardNanos = Math.max(progress.heardNanos, message.sentNanos());
             advance(primary, out);
@@ -158,9 +187,9 @@ final class Replication {
 
     void onMissing(NodeId backup, Missing message, Outbox out) {
         Primary.Progress progress = progressOf(backup, message);
-        if (progress != null) {
+        if (progress != null && replica.role() instanceof Primary primary) {
             progress.next = Math.min(progress.next, message.from());
-            send(backup, progress, out);
+            send(primary, backup, progress, out);
         }
     }
 

@@ -30,6 +30,7 @@ import java.util.Set;
  *     epoch is over
  * @param countsFromPing whether a node is silent only from the first ping that it does not answer
  * @param maxLagNanos how long the answers of all backups may be overdue before the primary refuses changes
+ * @param backupAhead what a backup does if it has entries that its primary has lost
  * @param bugs the broken rules
  */
 record Rules(
@@ -49,6 +50,7 @@ record Rules(
         long tellNanos,
         boolean countsFromPing,
         long maxLagNanos,
+        BackupAhead backupAhead,
         Set<Bug> bugs) {
     /** The backups for which a primary waits. */
     enum Wait {
@@ -109,6 +111,14 @@ record Rules(
         LEASE
     }
 
+    /** What a backup does if it has entries that its primary has lost. */
+    enum BackupAhead {
+        /** It drops them and copies the primary. */
+        RESYNCS,
+        /** It keeps them, and neither takes nor acknowledges any more. */
+        STOPS
+    }
+
     static Rules of(Settings settings) {
         Settings.Range suspect = settings.range("failover-after");
         return new Rules(
@@ -132,6 +142,7 @@ record Rules(
                 settings.has("max-lag") && settings.choice("failover").equals("watchers")
                         ? settings.duration("max-lag")
                         : SimTime.NEVER,
+                settings.has("backup-ahead") ? Spelling.constant(BackupAhead.class, settings.choice("backup-ahead")) : BackupAhead.RESYNCS,
                 Spelling.constants(Bug.class, settings.names("bugs")));
     }
 

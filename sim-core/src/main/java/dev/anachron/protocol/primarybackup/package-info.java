@@ -20,6 +20,8 @@
  *     dev.anachron.protocol.primarybackup.Entry.EpochBegins}, {@code Replica.truncate}</td></tr>
  * <tr><td>PostgreSQL and MySQL, planned switchover: the old primary stops first</td><td>{@link
  *     dev.anachron.protocol.primarybackup.Switchover}</td></tr>
+ * <tr><td>Redis, "Replication": replication IDs, and a master that restarts without its data</td><td>{@link
+ *     dev.anachron.protocol.primarybackup.LostEntries}</td></tr>
  * <tr><td>Gray and Cheriton, "Leases" (1989), as a primary's own fence</td><td>{@code
  *     Replication.holdsLease}</td></tr>
  * </table>

@@ -28,6 +28,9 @@ class PrimaryBackupNodeTest {
     private static final Command WRITE = new Command.Write("x", 7);
     private static final Command READ = new Command.Read("x");
 
+    private static final Incarnation N2 = new Incarnation(new NodeId("n2"), 0);
+    private static final Incarnation N2_RESTARTED = new Incarnation(new NodeId("n2"), 5);
+
     private static NodeBench store(int nodes, Object... settings) {
         return new NodeBench(new PrimaryBackupProtocol(), Stores.with(settings), nodes);
     }
@@ -58,17 +61,17 @@ class PrimaryBackupNodeTest {
     }
 
     private static Entry begins(long position, long epoch) {
-        return new Entry(new Version(epoch, position), new Entry.EpochBegins());
+        return new Entry(new Version(epoch, position), N2, new Entry.EpochBegins());
     }
 
     private static Entry change(String at, long value) {
         Command write = new Command.Write("x", value);
-        return new Entry(at(at), new Entry.Change(new NodeId("c9"), value, write));
+        return new Entry(at(at), N2, new Entry.Change(new NodeId("c9"), value, write));
     }
 
     private static Replicate replicate(
             long epoch, String previous, List<Entry> entries, long done) {
-        return new Replicate(epoch, at(previous), entries, done, 0);
+        return new Replicate(epoch, N2, at(previous), N2, entries, done, 0);
     }
 
     // What the client is told, and when
@@ -486,6 +489,45 @@ class PrimaryBackupNodeTest {
                             bugs.isEmpty()
                                     ? "→c1 Behind #1 at 1@2"
                                     : "→c1 Done #1 nil from 0@0 at 1@2");
+        }
+    }
+
+    // A primary that has lost entries
+
+    @Test
+    void aLateHeartbeatIsNoSignOfALoss() {
+        NodeBench n1 = backup(2);
+        n1.hears("n2", replicate(2, "1@2", List.of(change("2@2", 7)), 2));
+        n1.restart();
+        assertThat(n1.hears("n2", replicate(2, "1@2", List.of(), 1))).noneMatch(line -> line.contains("cut off"));
+        assertThat(n1.hears("n2", new Replicate(2, N2_RESTARTED, at("1@2"), N2, List.of(), 1, 5)))
+                .contains("saved log cut off before 2");
+    }
+
+    @Test
+    void aLostEntryThatArrivesLateDoesNotReplaceItsSuccessor() {
+        NodeBench n1 = backup(2);
+        Entry successor = new Entry(at("2@2"), N2_RESTARTED, change("2@2", 8).content());
+        n1.hears("n2", new Replicate(2, N2_RESTARTED, at("1@2"), N2, List.of(successor), 2, 5));
+        assertThat(n1.hears("n2", replicate(2, "1@2", List.of(change("2@2", 7)), 2))).isEmpty();
+    }
+
+    @Test
+    void anAnswerFromBeforeARestartAcknowledgesNoLaterEntry() {
+        NodeBench n1 = store(2, "replication", "sync").after(5);
+        n1.restart();
+        n1.hears("n2", new Acknowledge(1, 1, 0));
+        assertThat(n1.hears("c1", asks(WRITE, 1))).noneMatch(line -> line.contains("Done"));
+        assertThat(n1.hears("n2", new Acknowledge(1, 1, 0))).isEmpty();
+        assertThat(n1.hears("n2", new Acknowledge(1, 1, 5))).anyMatch(line -> line.contains("Done"));
+    }
+
+    @Test
+    void aBackupThatStopsAcknowledgesNothingMore() {
+        NodeBench n1 = backup(2, "backup-ahead", "stops");
+        n1.hears("n2", replicate(2, "1@2", List.of(change("2@2", 7)), 2));
+        for (String last : List.of("2@2", "3@2")) {
+            assertThat(n1.hears("n2", new Replicate(2, N2_RESTARTED, at(last), N2_RESTARTED, List.of(), 1, 5))).isEmpty();
         }
     }
 }

@@ -1,0 +1,16 @@
+package dev.anachron.protocol.primarybackup;
+
+import dev.anachron.base.NodeId;
+
+/**
+ * A primary between two restarts, like a replication ID of Redis. A primary that has lost entries uses their versions again, so
+ * only this tells the new entries from the old ones. Descriptions omit it, since it matters only after such a loss.
+ *
+ * @param sinceNanos when it began, by the clock of that node
+ */
+record Incarnation(NodeId node, long sinceNanos) {
+    /** Clocks of different nodes cannot be compared, so neither can their incarnations. */
+    boolean precedes(Incarnation other) {
+        return sinceNanos < other.sinceNanos && node.equals(other.node);
+    }
+}
