@@ -43,6 +43,9 @@ final class Peer {
     /** The number of transactions that it knows to be committed. All of them are delivered. */
     private long committed;
 
+    /** The number of transactions at the start of its history that came from its own disk. */
+    private long recovered;
+
     private BiConsumer<Transaction, Outbox> delivery = (transaction, out) -> {};
 
     Peer(NodeContext context) {
@@ -59,6 +62,7 @@ final class Peer {
                 currentEpoch = epochs.current();
             }
         }
+        this.recovered = history.length();
         this.role = new Looking(ownVote());
     }
 
@@ -215,6 +219,7 @@ final class Peer {
         }
         onWriteBehind(out);
         history.truncate(length);
+        recovered = Math.min(recovered, length);
         out.save(new Kept.Truncated(length));
         out.note(new Fact.Truncate(length + 1));
         if (length < committed) {
@@ -233,6 +238,11 @@ final class Peer {
 
     SessionStore state() {
         return state;
+    }
+
+    /** Whether the transaction that it executed last came from its own disk. */
+    boolean isReplaying() {
+        return state.applied().position() <= recovered;
     }
 
     /** Calls this after each transaction that it executes. */

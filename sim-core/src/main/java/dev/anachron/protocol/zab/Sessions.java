@@ -127,9 +127,13 @@ final class Sessions {
         return connection != null && connection.session.equals(session);
     }
 
-    /** A server that does not serve closes its connections. Called after every event. */
+    /**
+     * A server that does not serve closes its connections, and forgets which sessions it has heard (Learner.syncWithLeader creates
+     * a new session tracker). Called after every event.
+     */
     void closeUnserved(Outbox out) {
-        if (!connections.isEmpty() && !peer.isServing()) {
+        if (!peer.isServing()) {
+            heard.clear();
             connections.forEach(
                     (client, connection) -> out.send(client, new Closed(connection.session)));
             connections.clear();
@@ -160,7 +164,9 @@ final class Sessions {
     }
 
     private void executed(ZnodeRequest command, Outbox out) {
-        if (command.verb() == Verb.OPEN) {
+        if (command.verb() == Verb.OPEN && !peer.isReplaying()) {
+            // A new session counts as heard (LearnerSessionTracker.commitSession), but not one
+            // from the server's own log (FileTxnSnapLog.processTransaction).
             hear(command.session());
         } else if (command.verb() == Verb.END) {
             heardNanos.remove(command.session());
