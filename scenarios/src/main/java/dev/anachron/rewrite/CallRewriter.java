@@ -3,7 +3,6 @@ package dev.anachron.rewrite;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
@@ -165,50 +164,5 @@ final class CallRewriter extends MethodVisitor {
             super.visitInsn(Opcodes.SWAP);
             super.visitInsn(Opcodes.AASTORE);
         }
-    }
-
-    /** Method references, such as {@code System::nanoTime}, are arguments of this instruction. */
-    @Override
-    public void visitInvokeDynamicInsn(
-            String name, String descriptor, Handle bootstrap, Object... arguments) {
-        Object[] rewritten = arguments.clone();
-        for (int i = 0; i < rewritten.length; i++) {
-            if (rewritten[i] instanceof Handle handle
-                    && bootstrap.getOwner().endsWith("/LambdaMetafactory")) {
-                Handle substitute = substitute(handle);
-                if (substitute != null) {
-                    rewritten[i] = substitute;
-                    if (handle.getTag() != substitute.getTag()
-                            && Type.getArgumentCount(descriptor) == 1) {
-                        // A static method must capture its receiver with exactly its own type
-                        // (LambdaMetafactory).
-                        descriptor = Type.getMethodDescriptor(
-                                Type.getReturnType(descriptor),
-                                Type.getArgumentTypes(substitute.getDesc())[0]);
-                    }
-                }
-            }
-        }
-        super.visitInvokeDynamicInsn(name, descriptor, bootstrap, rewritten);
-    }
-
-    private @Nullable Handle substitute(Handle handle) {
-        return switch (handle.getTag()) {
-            case Opcodes.H_NEWINVOKESPECIAL ->
-                new Handle(
-                        handle.getTag(),
-                        Substitutes.subclass(handle.getOwner()),
-                        CONSTRUCTOR,
-                        handle.getDesc(),
-                        false);
-            case Opcodes.H_INVOKESPECIAL -> null;
-            default ->
-                Substitutes.method(
-                        handle.getTag() == Opcodes.H_INVOKESTATIC,
-                        handle.getOwner(),
-                        handle.getName(),
-                        handle.getDesc(),
-                        isSubtype);
-        };
     }
 }

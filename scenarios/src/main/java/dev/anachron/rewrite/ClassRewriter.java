@@ -44,7 +44,10 @@ final class ClassRewriter extends ClassVisitor {
                         Opcodes.ASM9,
                         Substitutes.name(ThreadLocalRandom.class),
                         Substitutes.name(RandomCalls.NodeRandom.class)));
-        reader.accept(new ClassRewriter(renamed, reader, isSubtype), ClassReader.EXPAND_FRAMES);
+        ClassVisitor calls = new ClassRewriter(renamed, reader, isSubtype);
+        reader.accept(
+                new MethodReferences(calls, reader.getClassName(), reader.getAccess()),
+                ClassReader.EXPAND_FRAMES);
         return writer.toByteArray();
     }
 

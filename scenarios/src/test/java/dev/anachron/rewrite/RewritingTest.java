@@ -35,6 +35,14 @@ class RewritingTest {
                 static class Dice extends Random {}
                 static class Late { static final long NUMBER = new Random().nextLong(); }
                 static class Broken { static final int NUMBER = Integer.parseInt("x"); }
+                interface Dated { default Supplier<Year> year() { return Year::now; } static Sent<Date> date() { return Date::new; } }
+                interface Sent<T> extends Supplier<T>, java.io.Serializable {}
+                static class Own { private long at(long a, int b) { return a + b; } BiFunction<Long, Integer, Long> sum() { return this::at; } }
+                static Object sent(Sent<?> reference) throws Exception {
+                    var bytes = new java.io.ByteArrayOutputStream();
+                    new java.io.ObjectOutputStream(bytes).writeObject(reference);
+                    return ((Sent<?>) new java.io.ObjectInputStream(new java.io.ByteArrayInputStream(bytes.toByteArray())).readObject()).get();
+                }
                 %s
             }
             """;
@@ -142,6 +150,14 @@ class RewritingTest {
                 OffsetDateTime.now(ZoneOffset.ofHours(2))                              => 1970-01-01T02:00:01+02:00
                 Clock.systemDefaultZone().millis()                                     => 1000
                 new Date().getTime() + Calendar.getInstance().getTimeInMillis()        => 2000
+                ((Supplier<LocalDate>) LocalDate::now).get()                           => 1970-01-01
+                Optional.of(ZoneOffset.UTC).map(Year::now).get()                       => 1970
+                ((Supplier<Date>) Date::new).get().getTime()                           => 1000
+                new Dated() {}.year().get()                                            => 1970
+                ((Date) sent(Dated.date())).getTime()                                  => 1000
+                sent(System::nanoTime) + " " + sent("bound"::length) + " " + sent(() -> 1) => 7 5 1
+                new Own().sum().apply(1L, 2)                                           => 3
+                BiFunction<Integer, Integer, Set<Integer>> of = Set::of; return of.apply(1, 2) + "" + of.apply(2, 1); => [1, 2][2, 1]
                 LOADED                                                                 => 0
                 new Random(42).nextInt()                                               => -1170105035
                 Random random = new Random(); random.setSeed(42); return random.nextInt(); => -1170105035
@@ -180,6 +196,8 @@ class RewritingTest {
                 ((Supplier<Random>) Random::new).get().nextDouble()
                 new SplittableRandom().nextLong()
                 new java.security.SecureRandom().nextLong()
+                ((Supplier<SplittableRandom>) SplittableRandom::new).get().nextLong()
+                ((LongSupplier) ThreadLocalRandom.current()::nextLong).getAsLong()
                 Math.random()
                 UUID.randomUUID()
                 List<Role> all = Arrays.asList(Role.values()); Collections.shuffle(all); return all;
@@ -202,6 +220,13 @@ class RewritingTest {
                 new Timer()                                                    => it starts a thread (new Timer)
                 CompletableFuture.supplyAsync(() -> 1)                         => it starts a thread (CompletableFuture.supplyAsync)
                 List.of(1).parallelStream()                                    => it starts a thread (List.parallelStream)
+                ((Supplier<Executor>) Executors::newCachedThreadPool).get().execute(() -> {}); => it starts a thread (in a pool)
+                ((Runnable) new Worker()::start).run();                        => it starts a thread (Thread.start)
+                Optional.of(List.of(1)).map(List::parallelStream)              => it starts a thread
+                ((Runnable) IntStream.of(1)::parallel).run();                  => it starts a thread
+                ((Supplier<Socket>) Socket::new).get()                         => it opens a socket (new Socket)
+                LongStream.of(5).forEach(LockSupport::parkNanos);              => it blocks in LockSupport.parkNanos
+                LongStream.generate(System::nanoTime).limit(30_000_000).sum()  => it spins
                 new Socket()                                                   => it opens a socket (new Socket)
                 ServerSocketChannel.open()                                     => it opens a socket (ServerSocketChannel.open)
                 new Worker().rest();                                           => it blocks in Thread.sleep
