@@ -32,7 +32,7 @@ public abstract class HostedNode implements Node {
     @SuppressWarnings("this-escape") // the watcher asks only after the start
     private final LogWatcher log = new LogWatcher(out, this::status);
 
-    private final Registers registers = new Registers(out, log);
+    private final Registers registers;
 
     /** Uses the simple names of the library's classes, and all their fields. */
     protected HostedNode(NodeContext context) {
@@ -42,6 +42,7 @@ public abstract class HostedNode implements Node {
     protected HostedNode(NodeContext context, FieldText text) {
         this.context = context;
         this.text = text;
+        this.registers = new Registers(context.self(), out, log);
         this.machine = new NodeMachine(context);
         this.environment = new Environment(context.self().name(), machine);
         this.scheduler = new Scheduler(out, context.clock());

@@ -62,6 +62,20 @@ public final class LogWatcher {
                 Math.max(snapshotIndex, entries.isEmpty() ? 0 : entries.lastKey())));
     }
 
+    @Nullable
+    Entry find(long index) {
+        return entries.get(index);
+    }
+
+    /** The index of the next change of a client; the end of the log if there is none. */
+    long nextChangeAfter(long index) {
+        long next = index + 1;
+        while (entries.containsKey(next) && !(entry(next).content() instanceof Registers.Change)) {
+            next++;
+        }
+        return next;
+    }
+
     Entry entry(long index) {
         Entry entry = entries.get(index);
         if (entry == null) {

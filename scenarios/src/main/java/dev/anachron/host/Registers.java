@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine for a library's log: the objects that clients read and write. A request that a client repeats takes effect
- * once. It reads the entries from the {@link LogWatcher}, and notes which are applied.
+ * once. It notes what the library applies, so that checkers see a skipped, repeated or wrong entry.
  */
 public final class Registers {
+    private final NodeId node;
     private final Outbox out;
     private final LogWatcher log;
     private SessionStore store = new SessionStore();
     private @Nullable Applied latest;
+    private boolean copiesChanges = true;
 
     /** A client's change, as the content of an entry. */
     public record Change(NodeId client, long serial, Command command) implements Described {
@@ -57,23 +59,66 @@ public final class Registers {
         }
     }
 
-    Registers(Outbox out, LogWatcher log) {
+    /** It names the node, so that the applied entries differ even if all nodes make the same mistake. */
+    private record NotInLog(Described operation, NodeId node) implements Described {
+        @Override
+        public void describe(Description to) {
+            to.value(operation).value("(not this entry in the log of " + node + ")");
+        }
+    }
+
+    Registers(NodeId node, Outbox out, LogWatcher log) {
+        this.node = node;
         this.out = out;
         this.log = log;
     }
 
-    /** Applies the entries up to this one, also those that the library does not show to its state machine. */
+    /**
+     * From now on, a change takes effect only through {@link #apply}. Call it before the library starts; otherwise changes are
+     * copied from the log, which hides the library's mistakes in applying them.
+     */
+    public void requireEachChange() {
+        copiesChanges = false;
+    }
+
+    /** Executes exactly what the library has handed to its state machine, even at a wrong index. */
+    public void apply(long index, Described operation) {
+        requireEachChange();
+        applyUpTo(index - 1);
+        LogWatcher.Entry entry = log.find(index);
+        Version version =
+                entry == null ? new Version(store.applied().epoch(), index) : entry.version();
+        boolean logged = entry != null && entry.content().equals(operation);
+        take(version, operation, logged ? operation : new NotInLog(operation, node));
+    }
+
+    /** Like {@link #apply} at the index of the next change, for a library that names no index. */
+    public void applyNext(Described change) {
+        apply(log.nextChangeAfter(store.applied().position()), change);
+    }
+
+    /**
+     * Applies the entries up to this one that the library does not show to its state machine, such as new members. After {@link
+     * #requireEachChange} it stops at a client's change.
+     */
     public void applyUpTo(long index) {
         log.observe();
         while (store.applied().position() < index) {
             LogWatcher.Entry entry = log.entry(store.applied().position() + 1);
-            if (entry.content() instanceof Change change) {
-                latest = new Applied(entry.version(), change, latest);
-                out.note(new Fact.Apply(entry.version(), change, change.command(), apply(latest)));
-            } else {
-                store.skip(entry.version());
-                out.note(new Fact.Apply(entry.version(), entry.content(), null, false));
+            if (entry.content() instanceof Change && !copiesChanges) {
+                return;
             }
+            take(entry.version(), entry.content(), entry.content());
+        }
+    }
+
+    private void take(Version entry, Described operation, Described noted) {
+        if (operation instanceof Change change) {
+            latest = new Applied(entry, change, latest);
+            out.note(new Fact.Apply(entry, noted, change.command(), execute(latest)));
+        } else {
+            store.skip(entry);
+            out.note(new Fact.Apply(entry, noted, null, false));
         }
     }
 
@@ -81,7 +126,7 @@ public final class Registers {
         applyUpTo(log.lastApplied());
     }
 
-    private boolean apply(Applied one) {
+    private boolean execute(Applied one) {
         return store.apply(
                 one.entry, one.change.client(), one.change.serial(), one.change.command());
     }
@@ -113,7 +158,7 @@ public final class Registers {
             changes.push(one);
         }
         store = new SessionStore();
-        changes.forEach(this::apply);
+        changes.forEach(this::execute);
         store.skip(taken.last());
         latest = taken.latest();
         out.note(new Fact.Snapshot(taken.last(), true));

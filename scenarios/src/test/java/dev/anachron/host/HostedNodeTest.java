@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Phrase;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.invariant.StateMachineSafety;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Draft;
@@ -40,6 +44,14 @@ class HostedNodeTest {
     record Promise(int number) {}
 
     private Run run(String faults, Consumer<HostedNode> library) {
+        return runOnBoth(faults, node -> {
+            if (!node.context().self().equals(N2)) {
+                library.accept(node);
+            }
+        });
+    }
+
+    private Run runOnBoth(String faults, Consumer<HostedNode> library) {
         Protocol protocol = new Protocol() {
             @Override
             public String name() {
@@ -51,9 +63,7 @@ class HostedNodeTest {
                 return new HostedNode(context) {
                     @Override
                     protected void boot() {
-                        if (!context.self().equals(N2)) {
-                            library.accept(this);
-                        }
+                        library.accept(this);
                     }
 
                     @Override
@@ -198,5 +208,49 @@ class HostedNodeTest {
             }
         });
         assertThat(seen).containsExactly("2");
+    }
+
+    private static Registers.Change write(long value) {
+        return Registers.Change.of(request("c" + value, new Command.Write("x", value)));
+    }
+
+    /** The log writes 1, changes members, and writes 3 and 4. Both nodes apply {@code index=value}, or only a value. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            right,                   1=1 3=3 4=4,     VALID,   4
+            right without indexes,   1 3 4,           VALID,   4
+            behind,                  1=1 3=3,         VALID,   3
+            skipped,                 1=1 4=4,         INVALID, 4
+            first skipped,           3=3 4=4,         INVALID, 4
+            skipped without indexes, 1 4,             INVALID, 4
+            repeated,                1=1 3=3 3=3 4=4, INVALID, 4
+            reordered,               1=1 4=4 3=3,     INVALID, 3
+            wrong,                   1=1 3=3 4=9,     INVALID, 9
+            invented,                1=1 3=3 4=4 5=9, INVALID, 9
+            """)
+    void mistakesInApplyingReachCheckerAndClients(
+            String mistake, String steps, Verdict.Status safety, String x) {
+        Run run = runOnBoth("[]", node -> {
+            Registers registers = node.registers();
+            registers.requireEachChange();
+            for (int i = 1; i <= 4; i++) {
+                node.log().appended(i, 1, i == 2 ? new Phrase("members") : write(i));
+            }
+            registers.applyUpTo(1);
+            for (String step : steps.split(" ")) {
+                String[] parts = step.split("=");
+                if (parts.length == 1) {
+                    registers.applyNext(write(Long.parseLong(step)));
+                } else {
+                    registers.apply(Long.parseLong(parts[0]), write(Long.parseLong(parts[1])));
+                }
+            }
+            registers.applyUpTo(4);
+            Request read = request("reader", new Command.Read("x"));
+            seen.add(Value.brief(Objects.requireNonNull(registers.answer(read)).value()));
+        });
+        Verdict verdict = new StateMachineSafety().check(new Dossier(run.history(), run.trace()));
+        assertThat(verdict.status()).as(mistake).isEqualTo(safety);
+        assertThat(seen).containsExactly(x, x);
     }
 }

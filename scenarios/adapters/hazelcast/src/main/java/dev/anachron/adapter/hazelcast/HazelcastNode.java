@@ -52,6 +52,7 @@ final class HazelcastNode extends HostedNode {
 
     @Override
     protected void boot() {
+        registers().requireEachChange();
         if (store.wasDeleted()) {
             return;
         }

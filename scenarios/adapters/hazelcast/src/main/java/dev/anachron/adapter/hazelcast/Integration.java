@@ -17,6 +17,7 @@ import com.hazelcast.cp.internal.raft.impl.dto.VoteRequest;
 import com.hazelcast.cp.internal.raft.impl.dto.VoteResponse;
 import com.hazelcast.logging.ILogger;
 import com.hazelcast.spi.impl.InternalCompletableFuture;
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Phrase;
 import dev.anachron.host.Registers;
@@ -84,7 +85,7 @@ record Integration(
     public Object runOperation(Object operation, long commitIndex) {
         // A query gets the commit index too, but it must not apply what the library has not.
         if (!(operation instanceof Request)) {
-            registers.applyUpTo(commitIndex);
+            registers.apply(commitIndex, (Described) operation);
         }
         return operation;
     }

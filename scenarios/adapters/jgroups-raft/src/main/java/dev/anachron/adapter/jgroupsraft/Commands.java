@@ -3,17 +3,19 @@ package dev.anachron.adapter.jgroupsraft;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.anachron.base.Described;
+import dev.anachron.base.Phrase;
 import dev.anachron.spi.Administer;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.jgroups.protocols.raft.InternalCommand;
 import org.jgroups.protocols.raft.LogEntry;
 import org.jgroups.util.Util;
 
 /** Translates between the bytes in the library's entries and the commands that checkers read. */
 final class Commands {
+    private static final Described UNKNOWN = new Phrase("unknown bytes");
+
     private final Map<ByteBuffer, Described> known = new HashMap<>();
 
     /** An entry in a message or on the disk. */
@@ -34,8 +36,12 @@ final class Commands {
     }
 
     Entry decode(LogEntry entry) {
-        ByteBuffer bytes = ByteBuffer.wrap(entry.command(), entry.offset(), entry.length());
-        return new Entry(entry.term(), Objects.requireNonNull(known.get(bytes)));
+        return new Entry(entry.term(), decode(entry.command(), entry.offset(), entry.length()));
+    }
+
+    /** Damaged bytes get a description, since the library would swallow an exception. */
+    Described decode(byte[] data, int offset, int length) {
+        return known.getOrDefault(ByteBuffer.wrap(data, offset, length), UNKNOWN);
     }
 
     private static byte[] internal(Administer change) {

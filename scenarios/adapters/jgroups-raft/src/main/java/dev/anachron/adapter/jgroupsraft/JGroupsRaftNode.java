@@ -1,5 +1,6 @@
 package dev.anachron.adapter.jgroupsraft;
 
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.host.HostedNode;
@@ -31,6 +32,7 @@ final class JGroupsRaftNode extends HostedNode implements StateMachine {
     private final Member self = new Member(context().self(), random().nextLong());
     private final Transport transport =
             new Transport(self, context().peers(), commands, executor(), this::send);
+    private boolean started;
 
     JGroupsRaftNode(NodeContext context) {
         super(context);
@@ -38,6 +40,7 @@ final class JGroupsRaftNode extends HostedNode implements StateMachine {
 
     @Override
     protected void boot() {
+        registers().requireEachChange();
         Settings settings = context().settings();
         ThreadlessElection election = new ThreadlessElection(executor(), raft);
         election.voteTimeout(settings.duration("vote-timeout") / SimTime.millis(1));
@@ -67,6 +70,7 @@ final class JGroupsRaftNode extends HostedNode implements StateMachine {
             raft.start();
             return raft;
         });
+        started = true;
         long period = settings.duration("heartbeat");
         executor()
                 .scheduleWithFixedDelay(
@@ -130,9 +134,17 @@ final class JGroupsRaftNode extends HostedNode implements StateMachine {
         }
     }
 
-    /** {@link ThreadlessRaft} applies the entries to the registers. */
+    /** Outside of a commit, the library replays its log at the start, and later runs reads that have no entry. */
     @Override
     public byte[] apply(byte[] data, int offset, int length, boolean serializeResponse) {
+        Described command = commands.decode(data, offset, length);
+        boolean reads =
+                command instanceof Registers.Change change && change.command().readsOnly();
+        if (raft.applying() > 0) {
+            registers().apply(raft.applying(), command);
+        } else if (!started || !reads) {
+            registers().applyNext(command);
+        }
         return new byte[0];
     }
 

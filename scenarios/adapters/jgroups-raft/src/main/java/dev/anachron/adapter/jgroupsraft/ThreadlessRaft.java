@@ -14,17 +14,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class ThreadlessRaft extends RAFT {
     private final ScheduledExecutorService executor;
-    private final LongConsumer stateMachine;
+    private final LongConsumer onApplying;
     private @Nullable Future<?> idle;
     private long idleMillis;
     private long applied;
+    private long applying;
 
     /** While not 0, {@link ThreadlessElection} is resuming the round of this term. */
     long resumedTerm;
 
-    ThreadlessRaft(ScheduledExecutorService executor, LongConsumer stateMachine) {
+    ThreadlessRaft(ScheduledExecutorService executor, LongConsumer onApplying) {
         this.executor = executor;
-        this.stateMachine = stateMachine;
+        this.onApplying = onApplying;
     }
 
     @Override
@@ -71,8 +72,18 @@ final class ThreadlessRaft extends RAFT {
     @Override
     protected void applyCommit(long index, boolean serializeResponse) throws Exception {
         applied = index;
-        stateMachine.accept(index);
-        super.applyCommit(index, serializeResponse);
+        onApplying.accept(index);
+        applying = index;
+        try {
+            super.applyCommit(index, serializeResponse);
+        } finally {
+            applying = 0;
+        }
+    }
+
+    /** The index of the entry that the library is committing; 0 if there is none. */
+    long applying() {
+        return applying;
     }
 
     /** The library moves its commit index only after it has applied the entries. */

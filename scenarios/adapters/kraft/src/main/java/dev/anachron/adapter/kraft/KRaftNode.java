@@ -75,6 +75,7 @@ final class KRaftNode extends HostedNode implements ExpirationService {
 
     @Override
     protected void boot() {
+        registers().requireEachChange();
         if (!journal().recovered().isEmpty()) {
             log.recover();
         }

@@ -89,7 +89,7 @@ final class StateMachine implements RaftClient.Listener<Change> {
     private void apply(Batch<Change> batch) {
         applied = batch.baseOffset();
         for (Change change : batch.records()) {
-            registers.applyUpTo(++applied);
+            registers.apply(++applied, change);
             Request request = waiting.get(change.client());
             if (request != null && request.serial() == change.serial()) {
                 waiting.remove(change.client());

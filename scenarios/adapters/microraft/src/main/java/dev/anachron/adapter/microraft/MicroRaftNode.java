@@ -1,5 +1,6 @@
 package dev.anachron.adapter.microraft;
 
+import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Phrase;
 import dev.anachron.base.SimTime;
@@ -52,6 +53,7 @@ final class MicroRaftNode extends HostedNode implements RaftNodeExecutor, Transp
 
     @Override
     protected void boot() {
+        registers().requireEachChange();
         JournalStore store = new JournalStore(journal(), log());
         RaftNode.RaftNodeBuilder builder = RaftNode.newBuilder()
                 .setGroupId("group")
@@ -191,7 +193,12 @@ final class MicroRaftNode extends HostedNode implements RaftNodeExecutor, Transp
 
     @Override
     public Object runOperation(long index, Object operation) {
-        registers().applyUpTo(index);
+        if (operation instanceof Request) {
+            // A query gets the commit index, but it must not apply what the library has not.
+            registers().applyUpTo(Objects.requireNonNull(raft).state().lastApplied());
+        } else {
+            registers().apply(index, (Described) operation);
+        }
         return operation;
     }
 
