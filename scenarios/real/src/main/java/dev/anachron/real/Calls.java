@@ -151,10 +151,12 @@ final class Calls {
                                         to -> to.word("aborted"))
                                 : new Response.Redirect(
                                         request.serial(), request.attempt(), e.leader()));
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException e) {
                 count(e); // the outcome is unknown, so the client waits for its time-out
             } catch (InterruptedException e) {
                 // The client has given up, or the run is over.
+            } catch (RuntimeException | Error e) {
+                loop.fail(e); // as an unknown outcome, it would excuse whatever the server did
             } finally {
                 busy.remove(this);
             }

@@ -12,6 +12,7 @@ import dev.anachron.trace.TraceStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.logging.LogManager;
 
 /** Runs scenarios on the servers that this machine has installed. */
@@ -52,6 +53,9 @@ public final class InstalledServers implements RealServers {
             return new RealRun(plan, cluster).run(store);
         } catch (IOException | UncheckedIOException e) {
             throw new RealServersException("cannot run " + system.title() + ": " + e.getMessage());
+        } catch (ExecutionException e) {
+            throw new RealServersException("the run has no verdict, since Anachron's client for "
+                    + system.title() + " failed: " + e.getCause());
         }
     }
 }

@@ -52,6 +52,9 @@ final class RealRun implements Observer {
     /** The servers that are paused or down. */
     private final Set<NodeId> stopped = ConcurrentHashMap.newKeySet();
 
+    /** The servers that had already ended by themselves when a fault crashed them. */
+    private final Set<NodeId> ended = ConcurrentHashMap.newKeySet();
+
     private @Nullable Calls calls;
 
     RealRun(Plan plan, RealCluster cluster) {
@@ -60,15 +63,16 @@ final class RealRun implements Observer {
         this.nodes = plan.setup().cluster().nodes();
     }
 
-    RealServers.Result run(TraceStore store) throws IOException, InterruptedException {
+    RealServers.Result run(TraceStore store)
+            throws IOException, ExecutionException, InterruptedException {
         try {
             warmUp();
             for (NodeId node : nodes) {
                 roles.put(node, cluster.server(node).client().role());
-                threads.execute(() -> pollRole(node));
             }
             RealTimeLoop loop =
                     new RealTimeLoop(new SteppedRun(withGateways(), plan.seed(), store, this));
+            nodes.forEach(node -> threads.execute(() -> pollRole(node, loop)));
             Calls made = new Calls(
                     cluster, loop, threads, node -> plan.isLockstep() && !stopped.contains(node));
             calls = made;
@@ -79,7 +83,7 @@ final class RealRun implements Observer {
             for (NodeId node : nodes) {
                 ServerProcess process = cluster.server(node).process();
                 logs.put(node.name(), process.log());
-                if (process.hasFailed()) {
+                if (process.hasFailed() || ended.contains(node)) {
                     errors.put(node + " ended by itself; see its log", 1);
                 }
             }
@@ -135,7 +139,7 @@ final class RealRun implements Observer {
         return roles.getOrDefault(node, STARTING);
     }
 
-    private void pollRole(NodeId node) {
+    private void pollRole(NodeId node, RealTimeLoop loop) {
         RealCluster.Server server = cluster.server(node);
         while (!threads.isShutdown()) {
             try {
@@ -143,8 +147,11 @@ final class RealRun implements Observer {
                 if (!stopped.contains(node) && server.process().isListening()) {
                     roles.put(node, server.client().role());
                 }
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException e) {
                 // A server that does not answer keeps its last role.
+            } catch (RuntimeException | Error e) {
+                loop.fail(e);
+                return;
             } catch (InterruptedException over) {
                 return;
             }
@@ -165,6 +172,9 @@ final class RealRun implements Observer {
             }
             case CRASHED -> {
                 stopped.add(party);
+                if (server.process().hasFailed()) {
+                    ended.add(party);
+                }
                 server.process().kill();
             }
             case RESUMED -> {
@@ -187,7 +197,7 @@ final class RealRun implements Observer {
         stopped.remove(node);
     }
 
-    private double lostWrites(History history) throws InterruptedException {
+    private double lostWrites(History history) throws ExecutionException, InterruptedException {
         Optional<NodeId> leader = nodes.stream()
                 .filter(node -> role(node).leads())
                 .max(Comparator.comparingLong(node -> role(node).epoch()))
@@ -202,7 +212,12 @@ final class RealRun implements Observer {
             return (double) TransactionNames.of(history).entrySet().stream()
                     .filter(named -> changed(named.getValue()) && !kept.contains(named.getKey()))
                     .count();
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException) {
+                return Double.NaN;
+            }
+            throw e;
+        } catch (TimeoutException e) {
             return Double.NaN;
         }
     }

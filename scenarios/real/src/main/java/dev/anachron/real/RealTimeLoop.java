@@ -6,10 +6,11 @@ import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.SteppedRun;
 import dev.anachron.spi.Message;
-
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Advances a run by the machine's clock, and lets other threads add events. An event never happens before its time, so the recorded
@@ -24,6 +25,7 @@ final class RealTimeLoop {
     private long originNanos = System.nanoTime();
     private boolean stopped;
     private long lateNanos;
+    private @Nullable Throwable failure;
 
     /** What servers send each other, as the network's rules see it. */
     private record Bytes() implements Message {
@@ -37,7 +39,7 @@ final class RealTimeLoop {
         this.run = run;
     }
 
-    Run run() throws InterruptedException {
+    Run run() throws ExecutionException, InterruptedException {
         lock.lock();
         try {
             originNanos = System.nanoTime();
@@ -45,11 +47,19 @@ final class RealTimeLoop {
                 lateNanos = Math.max(lateNanos, nowNanos() - run.nowNanos());
                 run.advanceTo(nowNanos());
                 added.awaitNanos(TICK_NANOS);
+                if (failure != null) {
+                    throw new ExecutionException(failure);
+                }
             }
             return run.finish();
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Ends the run without a result, after an error of our own on another thread. */
+    void fail(Throwable error) {
+        atomically(() -> failure = failure == null ? error : failure);
     }
 
     /** The longest time for which the run was behind the machine's clock. */

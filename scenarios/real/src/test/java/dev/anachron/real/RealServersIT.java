@@ -3,10 +3,12 @@ package dev.anachron.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,5 +181,19 @@ class RealServersIT {
         command.environment().put("PATH", folder.toString());
 
         assertThat(output(command, 2)).contains("sudo apt install etcd-server");
+    }
+
+    @Test
+    void anErrorOfOurOwnClientGivesNoVerdict() throws Exception {
+        // The key is too long for the index of our table.
+        String key = "k" + new BigInteger(20_000, new Random(1)).toString(Character.MAX_RADIX);
+        Path scenario = scenario("""
+                duration: 1s
+                cluster: { system: postgresql, nodes: 1, settings: { isolation: serializable } }
+                clients: [{ name: a }]
+                script: [{ at: 100ms, client: a, transaction: [write %s=1] }]
+                """.formatted(key));
+
+        assertThat(output(command(scenario, "--no-report"), 2)).contains("the run has no verdict");
     }
 }

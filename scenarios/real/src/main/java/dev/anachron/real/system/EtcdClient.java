@@ -15,11 +15,13 @@ import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Status;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -130,10 +132,14 @@ final class EtcdClient implements ServerClient {
         return ByteSequence.from(text, StandardCharsets.UTF_8);
     }
 
-    private static <T> T await(Future<T> answer) throws IOException, InterruptedException {
+    static <T> T await(Future<T> answer) throws IOException, InterruptedException {
         try {
             return answer.get(ANSWERS_WITHIN_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
+        } catch (ExecutionException | CancellationException e) {
+            Status.Code code = Status.fromThrowable(e).getCode();
+            if (code == Status.Code.INVALID_ARGUMENT || code == Status.Code.UNIMPLEMENTED) {
+                throw new IllegalStateException(e.getMessage(), e);
+            }
             throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
         } catch (TimeoutException e) {
             throw new IOException("no answer within " + ANSWERS_WITHIN_SECONDS + " s", e);

@@ -33,7 +33,7 @@ final class KeyValueCommands {
             return after;
         }
         for (int i = 0; i < TRIES; i++) {
-            String stored = client.get(key, true);
+            String stored = readBeforeChange(key, client);
             Value before = decode(stored);
             Value after = command.appliedTo(before);
             if (!command.matches(before) || client.compareAndPut(key, stored, encode(after), id)) {
@@ -41,6 +41,18 @@ final class KeyValueCommands {
             }
         }
         throw new RefusedException("other clients changed the object first", null);
+    }
+
+    /** Nothing is written yet, so a failure must not count as a change that may have happened. */
+    private static @Nullable String readBeforeChange(String key, ServerClient client)
+            throws IOException, InterruptedException {
+        try {
+            return client.get(key, true);
+        } catch (IOException e) {
+            throw e instanceof RefusedException
+                    ? e
+                    : new RefusedException(String.valueOf(e.getMessage()), null);
+        }
     }
 
     /** A number as its digits; any other value behind a character for its type. */

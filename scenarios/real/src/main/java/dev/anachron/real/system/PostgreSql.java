@@ -105,7 +105,7 @@ final class PostgreSql implements RealSystem {
         primary.createTables();
         cluster.await("the standbys", () -> primary.standbys() == nodes.size() - 1);
         for (PostgreSqlClient client : clients) {
-            cluster.await("the tables", () -> client.changes().isEmpty());
+            cluster.await("the tables", client::hasTables);
             client.openConnections();
         }
     }

@@ -26,6 +26,9 @@ final class PostgreSqlClient implements ServerClient {
     /** The class of SQLSTATE for a rollback: a serialization failure or a deadlock (manual, appendix A). */
     private static final String ROLLED_BACK = "40";
 
+    /** The classes for a wrong statement: unsupported feature, cardinality, data, syntax, limit. */
+    private static final List<String> OUR_ERRORS = List.of("0A", "21", "22", "42", "54");
+
     private static final String INSERT =
             "insert into objects (value, key) values (?, ?) on conflict (key) do ";
 
@@ -53,6 +56,10 @@ final class PostgreSqlClient implements ServerClient {
         for (String key : SqlTransaction.initialKeys(setup)) {
             rows(INSERT + "nothing", KeyValueCommands.encode(SqlTransaction.initially(setup)), key);
         }
+    }
+
+    boolean hasTables() throws IOException {
+        return !rows("select 1 from pg_tables where tablename = 'changes'").isEmpty();
     }
 
     /** Opens one for each client beforehand, as an application's pool does. */
@@ -166,9 +173,7 @@ final class PostgreSqlClient implements ServerClient {
         try {
             return work.on(connection);
         } catch (SQLException e) {
-            throw String.valueOf(e.getSQLState()).startsWith(ROLLED_BACK)
-                    ? new AbortedException(message(e))
-                    : new IOException(message(e), e);
+            throw outcome(e);
         } finally {
             release(connection);
         }
@@ -180,6 +185,16 @@ final class PostgreSqlClient implements ServerClient {
         } catch (SQLException e) {
             throw new RefusedException(message(e), null);
         }
+    }
+
+    static IOException outcome(SQLException e) {
+        String state = String.valueOf(e.getSQLState());
+        if (OUR_ERRORS.stream().anyMatch(state::startsWith)) {
+            throw new IllegalStateException(message(e), e);
+        }
+        return state.startsWith(ROLLED_BACK)
+                ? new AbortedException(message(e))
+                : new IOException(message(e), e);
     }
 
     private static String message(SQLException e) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -29,6 +30,10 @@ final class RedisClient implements ServerClient {
             redis.call('SADD', KEYS[2], ARGV[2])
             return 1
             """;
+
+    /** The error codes with which a server refuses a right command. Before Redis 7, a script wraps them in its own error. */
+    private static final Pattern REFUSALS =
+            Pattern.compile("(^|-)(READONLY|LOADING|NOREPLICAS|MASTERDOWN|BUSY|MISCONF|OOM) ");
 
     private final int port;
     private final boolean sentinel;
@@ -117,7 +122,7 @@ final class RedisClient implements ServerClient {
             jedis = jedis == null ? new Jedis(Sockets.HOST, port, ANSWERS_WITHIN_MILLIS) : jedis;
             return command.apply(jedis);
         } catch (JedisDataException e) {
-            throw new RefusedException(String.valueOf(e.getMessage()), null);
+            throw refusal(e);
         } catch (JedisException e) {
             disconnect(); // Sentinel closes all connections of a server whose role it changes
             throw new IOException(e.getMessage(), e);
@@ -128,6 +133,15 @@ final class RedisClient implements ServerClient {
                 idle.push(jedis);
             }
         }
+    }
+
+    /** Any other error is ours, and may have ended a script after its first write. */
+    static RefusedException refusal(JedisDataException e) {
+        String reply = String.valueOf(e.getMessage());
+        if (!REFUSALS.matcher(reply).find()) {
+            throw new IllegalStateException(reply, e);
+        }
+        return new RefusedException(reply, null);
     }
 
     @Override

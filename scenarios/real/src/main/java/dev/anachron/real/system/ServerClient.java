@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A system's own client, for one server and any number of threads. After an {@link IOException} the outcome of a change is unknown,
- * unless it is a {@link RefusedException}. Each change stores its id in the same atomic step, so that lost ones can be counted.
+ * unless it is a {@link RefusedException}. Any unchecked exception is an error of our own, and fails the run.
+ * Each change stores its id in the same atomic step, so that lost ones can be counted.
  */
 public interface ServerClient {
     /** What the server believes itself to be. */

@@ -1,8 +1,16 @@
 package dev.anachron.real.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Request;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,5 +36,25 @@ class KeyValueCommandsTest {
                 .doesNotContain("")
                 .map(KeyValueCommands::decode)
                 .isEqualTo(values);
+    }
+
+    @Test
+    void aChangeWhoseReadFailsCertainlyHadNoEffect() {
+        ServerClient broken = (ServerClient) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ServerClient.class},
+                (client, method, arguments) -> {
+                    throw new IOException("reset");
+                });
+        assertThatThrownBy(() ->
+                        KeyValueCommands.execute(request(new Command.Add("x", 1, true)), broken))
+                .isInstanceOf(RefusedException.class);
+        assertThatThrownBy(
+                        () -> KeyValueCommands.execute(request(new Command.Write("x", 1)), broken))
+                .isExactlyInstanceOf(IOException.class);
+    }
+
+    private static Request request(Command command) {
+        return new Request(new NodeId("c1"), 1, 1, command, ConsistencyLevel.STRONG, Version.NONE);
     }
 }
