@@ -2,13 +2,13 @@ package dev.anachron.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import dev.anachron.base.SimTime;
-import dev.anachron.spi.Fact;
-import dev.anachron.trace.TraceEvent;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Draft;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,7 +27,8 @@ class SessionExpiryTest {
     /** As ZooKeeper's LearnerSessionTracker.commitSession does. */
     @Test
     void itRenewsOneThatWasOpenedMeanwhile() {
-        assertThat(endNanos("at: 200ms, for: 2s, partition: [[n1], [n2, n3]]")).isGreaterThan(SimTime.millis(5200));
+        assertThat(endNanos("at: 200ms, for: 2s, partition: [[n1], [n2, n3]]"))
+                .isGreaterThan(SimTime.millis(5200));
     }
 
     private static long endNanos(String fault) {
@@ -41,6 +42,11 @@ class SessionExpiryTest {
                 faults: [ { at: 800ms, pause: c1 }, { %s } ]
                 """.formatted(fault);
         Run run = Simulation.run(Draft.of(scenario).setup().orElseThrow(), 1);
-        return run.trace().of(TraceEvent.Noted.class).filter(noted -> noted.fact() instanceof Fact.SessionEnds).findFirst().orElseThrow().atNanos();
+        return run.trace()
+                .of(TraceEvent.Noted.class)
+                .filter(noted -> noted.fact() instanceof Fact.SessionEnds)
+                .findFirst()
+                .orElseThrow()
+                .atNanos();
     }
 }

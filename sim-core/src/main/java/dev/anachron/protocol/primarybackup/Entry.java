@@ -50,7 +50,8 @@ record Entry(Version version, Incarnation author, Content content) implements Ke
         if (content instanceof Change honest) {
             Command other = honest.command().forged(random);
             if (other != null) {
-                return new Entry(version, author, new Change(honest.client(), honest.serial(), other));
+                return new Entry(
+                        version, author, new Change(honest.client(), honest.serial(), other));
             }
         }
         return null;

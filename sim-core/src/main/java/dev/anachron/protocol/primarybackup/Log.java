@@ -1,10 +1,9 @@
 package dev.anachron.protocol.primarybackup;
 
-import org.jspecify.annotations.Nullable;
 import dev.anachron.base.Version;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The log. Positions begin at 1, and epochs never decrease from one entry to the next. */
 final class Log {
@@ -40,7 +39,8 @@ final class Log {
     /** The same, but not if its primary has given this version to another entry before or after a restart. */
     boolean has(Version entry, @Nullable Incarnation author) {
         Incarnation own = authorAt(entry.position());
-        boolean reused = own != null && author != null && (own.precedes(author) || author.precedes(own));
+        boolean reused =
+                own != null && author != null && (own.precedes(author) || author.precedes(own));
         return has(entry) && !reused;
     }
 

@@ -3,6 +3,7 @@ package dev.anachron.protocol.primarybackup;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Acknowledge;
 import dev.anachron.protocol.primarybackup.PrimaryBackupMessage.Replicate;
+
 import org.jspecify.annotations.Nullable;
 
 /** Recognises that a primary has restarted without entries that it had already sent. */
@@ -40,7 +41,8 @@ final class LostEntries {
 
     private static boolean contradicts(Log log, Replicate message) {
         return hasAnother(log, message.previous(), message.previousAuthor())
-                || message.entries().stream().anyMatch(entry -> hasAnother(log, entry.version(), entry.author()));
+                || message.entries().stream()
+                        .anyMatch(entry -> hasAnother(log, entry.version(), entry.author()));
     }
 
     private static boolean hasAnother(Log log, Version entry, @Nullable Incarnation author) {

@@ -1,14 +1,13 @@
 package dev.anachron.protocol.primarybackup;
 
-import org.jspecify.annotations.Nullable;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Message;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The messages between the nodes. */
 sealed interface PrimaryBackupMessage extends Message {
@@ -25,7 +24,14 @@ sealed interface PrimaryBackupMessage extends Message {
      * @param done the position up to which changes count as done, so that clients may be answered
      * @param sentNanos when it was sent, by the primary's clock; the answer repeats it
      */
-    record Replicate(long epoch, Incarnation sender, Version previous, @Nullable Incarnation previousAuthor, List<Entry> entries, long done, long sentNanos)
+    record Replicate(
+            long epoch,
+            Incarnation sender,
+            Version previous,
+            @Nullable Incarnation previousAuthor,
+            List<Entry> entries,
+            long done,
+            long sentNanos)
             implements PrimaryBackupMessage {
         long lastPosition() {
             return previous.position() + entries.size();
@@ -38,10 +44,18 @@ sealed interface PrimaryBackupMessage extends Message {
                 Entry forged = others.get(i).forged(random);
                 if (forged != null) {
                     others.set(i, forged);
-                    return new Replicate(epoch, sender, previous, previousAuthor, others, done, sentNanos);
+                    return new Replicate(
+                            epoch, sender, previous, previousAuthor, others, done, sentNanos);
                 }
             }
-            return new Replicate(epoch, sender, previous, previousAuthor, entries, done + random.between(1, 9), sentNanos);
+            return new Replicate(
+                    epoch,
+                    sender,
+                    previous,
+                    previousAuthor,
+                    entries,
+                    done + random.between(1, 9),
+                    sentNanos);
         }
 
         @Override

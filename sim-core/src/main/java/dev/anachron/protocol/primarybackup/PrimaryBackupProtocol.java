@@ -121,10 +121,14 @@ public final class PrimaryBackupProtocol implements Protocol {
                             "What stops a primary whose epoch is over: nothing; the first node that tells it; or"
                                     + " that no majority has answered it for the least 'failover-after', too.")
                     .needing(PRIMARY_CAN_END),
-            Setting.choice("backup-ahead", "resyncs", words(Rules.BackupAhead.values()),
-                    "What a backup does if its primary restarts without changes that the backup has: it drops"
-                            + " them and copies the primary, as in Redis; or it keeps them and stops"
-                            + " replicating, as in PostgreSQL and MySQL.").needing(Requirement.SEVERAL_NODES),
+            Setting.choice(
+                            "backup-ahead",
+                            "resyncs",
+                            words(Rules.BackupAhead.values()),
+                            "What a backup does if its primary restarts without changes that the backup has: it drops"
+                                    + " them and copies the primary, as in Redis; or it keeps them and stops"
+                                    + " replicating, as in PostgreSQL and MySQL.")
+                    .needing(Requirement.SEVERAL_NODES),
             Setting.names(
                             "bugs",
                             words(Bug.values()),

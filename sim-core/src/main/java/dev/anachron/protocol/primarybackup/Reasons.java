@@ -43,11 +43,15 @@ final class Reasons {
     }
 
     void refusesLostEntries(NodeId primary, Outbox out) {
-        out.refuses(primary, to -> to.word("the primary had since lost and replaced these entries"));
+        out.refuses(
+                primary, to -> to.word("the primary had since lost and replaced these entries"));
     }
 
     void keepsLostEntries(NodeId primary, Outbox out) {
-        out.refuses(primary, to -> to.word("it had stopped replicating, since it had entries that the primary had lost"));
+        out.refuses(
+                primary,
+                to -> to.word(
+                        "it had stopped replicating, since it had entries that the primary had lost"));
     }
 
     void waitsForReplay(NodeId primary, Outbox out) {

@@ -64,9 +64,7 @@ final class Replica {
             }
         }
         boolean fresh = context.saved().isEmpty();
-        this.role = primary
-                ? newPrimary(context.peers())
-                : new Backup(fresh ? first : null);
+        this.role = primary ? newPrimary(context.peers()) : new Backup(fresh ? first : null);
     }
 
     private Primary newPrimary(List<NodeId> backups) {
@@ -212,7 +210,9 @@ final class Replica {
     // The log and the state
 
     void append(Primary primary, Entry.Content content, Outbox out) {
-        store(new Entry(new Version(epoch, log.lastPosition() + 1), primary.incarnation, content), out);
+        store(
+                new Entry(new Version(epoch, log.lastPosition() + 1), primary.incarnation, content),
+                out);
     }
 
     void store(Entry entry, Outbox out) {

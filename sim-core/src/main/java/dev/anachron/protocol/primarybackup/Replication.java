@@ -59,7 +59,8 @@ final class Replication {
      * position"; MySQL: "Replica has more GTIDs than the source has").
      */
     private boolean stopsFollowing(Replicate message) {
-        if (rules.backupAhead() == Rules.BackupAhead.STOPS && LostEntries.areIn(replica.log, message)) {
+        if (rules.backupAhead() == Rules.BackupAhead.STOPS
+                && LostEntries.areIn(replica.log, message)) {
             refused = message.sender();
         }
         return message.sender().equals(refused);
@@ -169,7 +170,9 @@ final class Replication {
                 backup,
                 new Replicate(
                         replica.epoch(),
-                        primary.incarnation, log.versionAt(progress.next - 1), log.authorAt(progress.next - 1),
+                        primary.incarnation,
+                        log.versionAt(progress.next - 1),
+                        log.authorAt(progress.next - 1),
                         log.from(progress.next),
                         replica.done(),
                         replica.nowNanos()));
@@ -178,7 +181,9 @@ final class Replication {
 
     void onAcknowledge(NodeId backup, Acknowledge message, Outbox out) {
         Primary.Progress progress = progressOf(backup, message);
-        if (progress != null && replica.role() instanceof Primary primary && !LostEntries.areAcknowledgedBy(message, primary, replica.log)) {
+        if (progress != null
+                && replica.role() instanceof Primary primary
+                && !LostEntries.areAcknowledgedBy(message, primary, replica.log)) {
             progress.acknowledged = Math.max(progress.acknowledged, message.upTo());
             progress.heardNanos = Math.max(progress.heardNanos, message.sentNanos());
             advance(primary, out);

@@ -89,8 +89,10 @@ final class Requests {
                         new Response.Busy(request.serial(), request.attempt(), HANDING_OVER));
                 return;
             }
-            replica.append(primary,
-                    new Entry.Change(request.client(), request.serial(), request.command()), out);
+            replica.append(
+                    primary,
+                    new Entry.Change(request.client(), request.serial(), request.command()),
+                    out);
             primary.awaits(replica.log.lastPosition(), request);
             replication.proceed(primary, out);
             replica.reasons.waitsForBackups(request, out);

@@ -142,7 +142,9 @@ record Rules(
                 settings.has("max-lag") && settings.choice("failover").equals("watchers")
                         ? settings.duration("max-lag")
                         : SimTime.NEVER,
-                settings.has("backup-ahead") ? Spelling.constant(BackupAhead.class, settings.choice("backup-ahead")) : BackupAhead.RESYNCS,
+                settings.has("backup-ahead")
+                        ? Spelling.constant(BackupAhead.class, settings.choice("backup-ahead"))
+                        : BackupAhead.RESYNCS,
                 Spelling.constants(Bug.class, settings.names("bugs")));
     }
 

@@ -499,7 +499,8 @@ class PrimaryBackupNodeTest {
         NodeBench n1 = backup(2);
         n1.hears("n2", replicate(2, "1@2", List.of(change("2@2", 7)), 2));
         n1.restart();
-        assertThat(n1.hears("n2", replicate(2, "1@2", List.of(), 1))).noneMatch(line -> line.contains("cut off"));
+        assertThat(n1.hears("n2", replicate(2, "1@2", List.of(), 1)))
+                .noneMatch(line -> line.contains("cut off"));
         assertThat(n1.hears("n2", new Replicate(2, N2_RESTARTED, at("1@2"), N2, List.of(), 1, 5)))
                 .contains("saved log cut off before 2");
     }
@@ -509,7 +510,8 @@ class PrimaryBackupNodeTest {
         NodeBench n1 = backup(2);
         Entry successor = new Entry(at("2@2"), N2_RESTARTED, change("2@2", 8).content());
         n1.hears("n2", new Replicate(2, N2_RESTARTED, at("1@2"), N2, List.of(successor), 2, 5));
-        assertThat(n1.hears("n2", replicate(2, "1@2", List.of(change("2@2", 7)), 2))).isEmpty();
+        assertThat(n1.hears("n2", replicate(2, "1@2", List.of(change("2@2", 7)), 2)))
+                .isEmpty();
     }
 
     @Test
@@ -519,7 +521,8 @@ class PrimaryBackupNodeTest {
         n1.hears("n2", new Acknowledge(1, 1, 0));
         assertThat(n1.hears("c1", asks(WRITE, 1))).noneMatch(line -> line.contains("Done"));
         assertThat(n1.hears("n2", new Acknowledge(1, 1, 0))).isEmpty();
-        assertThat(n1.hears("n2", new Acknowledge(1, 1, 5))).anyMatch(line -> line.contains("Done"));
+        assertThat(n1.hears("n2", new Acknowledge(1, 1, 5)))
+                .anyMatch(line -> line.contains("Done"));
     }
 
     @Test
@@ -527,7 +530,11 @@ class PrimaryBackupNodeTest {
         NodeBench n1 = backup(2, "backup-ahead", "stops");
         n1.hears("n2", replicate(2, "1@2", List.of(change("2@2", 7)), 2));
         for (String last : List.of("2@2", "3@2")) {
-            assertThat(n1.hears("n2", new Replicate(2, N2_RESTARTED, at(last), N2_RESTARTED, List.of(), 1, 5))).isEmpty();
+            assertThat(n1.hears(
+                            "n2",
+                            new Replicate(
+                                    2, N2_RESTARTED, at(last), N2_RESTARTED, List.of(), 1, 5)))
+                    .isEmpty();
         }
     }
 }

@@ -91,7 +91,16 @@ class SwitchoverTest {
         n1.hears("n1", TO_N3);
         n1.hears("n3", new Acknowledge(1, 1, 0));
         assertThat(n1.hears("n3", new TakeOver(1))).contains("→n2 Propose epoch=2 (planned)");
-        n1.hears("n3", new Replicate(1, new Incarnation(new NodeId("n3"), 0), new Version(1, 1), null, List.of(), 1, 0));
+        n1.hears(
+                "n3",
+                new Replicate(
+                        1,
+                        new Incarnation(new NodeId("n3"), 0),
+                        new Version(1, 1),
+                        null,
+                        List.of(),
+                        1,
+                        0));
         assertThat(n1.role()).as("what was under way does not stop it").isEqualTo("candidate");
         assertThat(n1.hears("n2", new Promise(2, new Version(1, 1)))).contains("· primary in 2");
         assertThat(n1.hears("n3", new TakeOver(1))).as("late").isEmpty();
