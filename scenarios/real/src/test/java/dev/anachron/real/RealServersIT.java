@@ -3,12 +3,10 @@ package dev.anachron.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -185,15 +183,22 @@ class RealServersIT {
 
     @Test
     void anErrorOfOurOwnClientGivesNoVerdict() throws Exception {
-        // The key is too long for the index of our table.
-        String key = "k" + new BigInteger(20_000, new Random(1)).toString(Character.MAX_RADIX);
-        Path scenario = scenario("""
-                duration: 1s
-                cluster: { system: postgresql, nodes: 1, settings: { isolation: serializable } }
+        // Without SADD, our script fails after it has written the value.
+        Path server = Files.writeString(folder.resolve("redis-server"), """
+                #!/bin/sh
+                PATH=${PATH#*:}
+                case "$*" in *--version* | *--sentinel*) exec redis-server "$@" ;; esac
+                exec redis-server "$@" --rename-command SADD GONE
+                """);
+        assertThat(server.toFile().setExecutable(true)).isTrue();
+        ProcessBuilder command = command(scenario("""
+                duration: 5s
+                cluster: { system: redis, nodes: 3, settings: { watchers: 1 } }
                 clients: [{ name: a }]
-                script: [{ at: 100ms, client: a, transaction: [write %s=1] }]
-                """.formatted(key));
+                script: [{ at: 100ms, client: a, write: { x: 1 } }]
+                """), "--no-report");
+        command.environment().put("PATH", folder + ":" + System.getenv("PATH"));
 
-        assertThat(output(command(scenario, "--no-report"), 2)).contains("the run has no verdict");
+        assertThat(output(command, 2)).contains("the run has no verdict");
     }
 }
