@@ -180,4 +180,25 @@ class RealServersIT {
 
         assertThat(output(command, 2)).contains("sudo apt install etcd-server");
     }
+
+    @Test
+    void anErrorOfOurOwnClientGivesNoVerdict() throws Exception {
+        // Without SADD, our script fails after it has written the value.
+        Path server = Files.writeString(folder.resolve("redis-server"), """
+                #!/bin/sh
+                PATH=${PATH#*:}
+                case "$*" in *--version* | *--sentinel*) exec redis-server "$@" ;; esac
+                exec redis-server "$@" --rename-command SADD GONE
+                """);
+        assertThat(server.toFile().setExecutable(true)).isTrue();
+        ProcessBuilder command = command(scenario("""
+                duration: 5s
+                cluster: { system: redis, nodes: 3, settings: { watchers: 1 } }
+                clients: [{ name: a }]
+                script: [{ at: 100ms, client: a, write: { x: 1 } }]
+                """), "--no-report");
+        command.environment().put("PATH", folder + ":" + System.getenv("PATH"));
+
+        assertThat(output(command, 2)).contains("the run has no verdict");
+    }
 }

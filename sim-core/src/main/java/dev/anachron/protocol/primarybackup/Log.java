@@ -1,9 +1,9 @@
 package dev.anachron.protocol.primarybackup;
 
 import dev.anachron.base.Version;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The log. Positions begin at 1, and epochs never decrease from one entry to the next. */
 final class Log {
@@ -34,6 +34,20 @@ final class Log {
     /** Whether the log has exactly this entry. It always has the one before the first. */
     boolean has(Version entry) {
         return versionAt(entry.position()).equals(entry);
+    }
+
+    /** The same, but not if its primary has given this version to another entry before or after a restart. */
+    boolean has(Version entry, @Nullable Incarnation author) {
+        Incarnation own = authorAt(entry.position());
+        boolean reused =
+                own != null && author != null && (own.precedes(author) || author.precedes(own));
+        return has(entry) && !reused;
+    }
+
+    /** Null if the log has no such position. */
+    @Nullable
+    Incarnation authorAt(long position) {
+        return position < 1 || position > entries.size() ? null : get(position).author();
     }
 
     List<Entry> from(long position) {

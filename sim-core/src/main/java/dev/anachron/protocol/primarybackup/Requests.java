@@ -90,7 +90,9 @@ final class Requests {
                 return;
             }
             replica.append(
-                    new Entry.Change(request.client(), request.serial(), request.command()), out);
+                    primary,
+                    new Entry.Change(request.client(), request.serial(), request.command()),
+                    out);
             primary.awaits(replica.log.lastPosition(), request);
             replication.proceed(primary, out);
             replica.reasons.waitsForBackups(request, out);
