@@ -47,7 +47,8 @@ record Harm(String subject) {
             "leader-append-only",
             "token-order",
             "session-lifetime",
-            "no-exceptions");
+            "no-exceptions",
+            "no-storms");
 
     /** Wrong or missing answers. A weak model comes before those that imply it. */
     private static final List<String> PASSING = List.of(

@@ -86,6 +86,7 @@ final class Phrases {
                     "something decided that was not asked for"),
             promise("integrity", "every node decided once", "a node changed its decision"),
             promise("no-exceptions", "no exception", "an exception in a node"),
+            promise("no-storms", "no storm", "a storm of messages or timers"),
             promise("token-order", "no write with an old token", "a write with an old token taken"),
             promise(
                     "leader-append-only",

@@ -20,6 +20,7 @@ import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.Storm;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -292,6 +293,7 @@ public record Judged(
                 .filter(f -> !f.verdict().evidence().isEmpty());
         return Stream.concat(broken, limits().stream())
                 .min(Comparator.comparing((Finding f) -> !isUnmet(f))
+                        .thenComparing(f -> !f.checker().equals(Storm.PROMISE))
                         .thenComparing(f -> !expectsBroken(f.checker()))
                         .thenComparing(f -> !Waits.isAbout(f.checker()))
                         .thenComparing(f -> !f.checker().equals("linearizable")));

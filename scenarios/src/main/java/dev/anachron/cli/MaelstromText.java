@@ -10,7 +10,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.run.Judgement;
-import dev.anachron.scenario.Expectation;
 import dev.anachron.trace.LogLine;
 
 import java.nio.file.Path;
@@ -29,8 +28,8 @@ final class MaelstromText {
         this.terminal = terminal;
         this.judged = judged;
         this.layout = Layout.wrapping(terminal);
-        List<String> expected = judged.variant().expectations().stream()
-                .map(Expectation::subject)
+        List<String> expected = judged.expectations().stream()
+                .map(met -> met.expectation().subject())
                 .toList();
         this.promised = judged.findings().stream()
                 .filter(finding -> expected.contains(finding.checker()))

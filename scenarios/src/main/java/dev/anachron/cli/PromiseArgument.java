@@ -1,12 +1,12 @@
 package dev.anachron.cli;
 
 import dev.anachron.check.Checker;
-import dev.anachron.check.Checkers;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.load.Nearest;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.NoStorms;
 import dev.anachron.run.cause.NothingBrokenException;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,8 @@ final class PromiseArgument {
     static final class PromiseConverter implements ITypeConverter<String> {
         @Override
         public String convert(String value) {
-            List<String> names = Checkers.all().stream().map(Checker::name).toList();
+            List<String> names =
+                    NoStorms.withAllCheckers().stream().map(Checker::name).toList();
             boolean number = Measures.with(Measures.ALL, Stream.of(value)).stream()
                     .anyMatch(measure -> measure.name().equals(value));
             if (!number && !names.contains(value)) {

@@ -80,6 +80,11 @@ final class Releases implements Protocol {
     }
 
     @Override
+    public long stormLimit() {
+        return first.stormLimit();
+    }
+
+    @Override
     public String summary() {
         return first.summary();
     }

@@ -131,7 +131,6 @@ final class ProgramNode implements Node {
                         + "' has no request for '" + request.command().text()
                         + "'; expected clients with workload: " + speech.example());
             }
-            run.storm.requested();
             tell(run.asks(request), body.put("msg_id", request.serial()), out);
         } else if (message instanceof Letter letter) {
             tell(letter.source() == null ? from.name() : letter.source(), letter.body(), out);
@@ -147,7 +146,6 @@ final class ProgramNode implements Node {
         if (timer instanceof Served answer) {
             tell(answer.service(), answer.body(), out);
         } else {
-            run.storm.woke();
             wakesAtNanos = Long.MAX_VALUE;
             program().wake();
         }
@@ -267,7 +265,6 @@ final class ProgramNode implements Node {
             run.sentLocally(1);
             toSelf.add(letter);
         } else if (node != null) {
-            run.storm.sent(type, context.clock().nowNanos(), nodes.size());
             out.send(node, letter);
         } else if (Services.NAMES.contains(to)) {
             run.sentLocally(2);

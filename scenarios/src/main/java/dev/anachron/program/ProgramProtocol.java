@@ -64,6 +64,12 @@ public final class ProgramProtocol implements Protocol {
         return NAME;
     }
 
+    /** Lower than usual, since each input of a program takes far more real time. */
+    @Override
+    public long stormLimit() {
+        return 50_000;
+    }
+
     @Override
     public String summary() {
         return "Processes of a program in any language that speaks Maelstrom's protocol.";

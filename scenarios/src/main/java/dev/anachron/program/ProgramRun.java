@@ -48,7 +48,6 @@ final class ProgramRun implements Protocol {
 
     final Services services = new Services();
     final WireNames names = new WireNames();
-    final MessageStorm storm = new MessageStorm();
 
     /** Whether the program is known to get no virtual time. */
     final boolean lacksClock;

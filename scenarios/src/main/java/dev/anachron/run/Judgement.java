@@ -18,6 +18,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Judged.Met;
+import dev.anachron.report.NoStorms;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
@@ -26,6 +27,7 @@ import dev.anachron.scenario.Expectation.Near;
 import dev.anachron.scenario.Scenario.Published;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup.Cluster;
+import dev.anachron.trace.Storm;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -110,22 +112,41 @@ public final class Judgement {
     /** The verdicts of some checkers in the catalogue, and of those on which they depend. */
     public static Map<String, Verdict> verdicts(List<String> names, Run run) {
         List<String> needed = Lattice.related(names);
-        List<Checker> checkers = Checkers.all().stream()
+        List<Checker> checkers = NoStorms.withAllCheckers().stream()
                 .filter(one -> names.contains(one.name()) || needed.contains(one.name()))
                 .toList();
-        return CheckerRunner.judge(checkers, new Dossier(run.history(), run.trace()));
+        Dossier dossier = new Dossier(run.history(), run.trace());
+        return NoStorms.qualified(CheckerRunner.judge(checkers, dossier), dossier);
     }
 
     /** The checkers that apply to the clients' operations, or that are requested. */
     private static List<Checker> checkers(Simulated simulated) {
         Variant variant = simulated.variant();
-        boolean exceptions = variant.setup().cluster().work().exceptionsCrash()
-                || variant.expectations().stream()
-                        .anyMatch(one -> one.subject().equals(NoExceptions.NAME));
-        return exceptions
-                ? Stream.concat(ofOperations(simulated).stream(), Stream.of(Checkers.NO_EXCEPTIONS))
-                        .toList()
-                : ofOperations(simulated);
+        List<Checker> checkers = new ArrayList<>(ofOperations(simulated));
+        if (variant.setup().cluster().work().exceptionsCrash()
+                || expects(variant, NoExceptions.NAME)) {
+            checkers.add(Checkers.NO_EXCEPTIONS);
+        }
+        if (hasStorm(simulated) || expects(variant, Storm.PROMISE)) {
+            checkers.add(NoStorms.CHECKER);
+        }
+        return checkers;
+    }
+
+    private static boolean expects(Variant variant, String subject) {
+        return variant.expectations().stream().anyMatch(one -> one.subject().equals(subject));
+    }
+
+    private static boolean hasStorm(Simulated simulated) {
+        return simulated.run().trace().aftermath().storm() != null;
+    }
+
+    /** A storm fails a run unless the scenario expects it. */
+    private static Stream<Expectation> expectations(Simulated simulated) {
+        Stream<Expectation> written = simulated.variant().expectations().stream();
+        return hasStorm(simulated) && !expects(simulated.variant(), Storm.PROMISE)
+                ? Stream.concat(Stream.of(NoStorms.EXPECTED), written)
+                : written;
     }
 
     private static List<Checker> ofOperations(Simulated simulated) {
@@ -179,7 +200,7 @@ public final class Judgement {
         Run run = simulated.run();
         Dossier dossier = new Dossier(run.history(), run.trace());
         List<Checker> sitting = checkers.apply(simulated);
-        Map<String, Verdict> verdicts = court.apply(sitting, dossier);
+        Map<String, Verdict> verdicts = NoStorms.qualified(court.apply(sitting, dossier), dossier);
         List<Finding> findings = new ArrayList<>();
         for (Checker checker : sitting) {
             Verdict verdict = Objects.requireNonNull(verdicts.get(checker.name()));
@@ -198,7 +219,7 @@ public final class Judgement {
                             TransactionNumbers.of(dossier),
                             findings.stream().map(Finding::verdict).toList());
         }
-        List<Met> expectations = simulated.variant().expectations().stream()
+        List<Met> expectations = expectations(simulated)
                 .map(expectation -> compare(expectation, unmet))
                 .toList();
         return new Judged(

@@ -38,6 +38,8 @@ final class ConclusionAuditor {
                     .allMatch(auditor::isInTrace);
         } else if (claim instanceof Conclusion.Lost lost) {
             return isLost(lost);
+        } else if (claim instanceof Conclusion.Stormed stormed) {
+            return stormed.storm().equals(trace.aftermath().storm());
         } else if (claim instanceof Conclusion.DoneAgain again) {
             return trace
                     .of(Noted.class)

@@ -21,8 +21,13 @@ final class EventLoop {
      */
     private static final int EVENTS_AT_ONCE = 2_000_000;
 
+    /** More events than lie between two samples of a burst. */
+    private static final int POSTPONED_EVENTS = 2_000;
+
     private final EventQueue queue = new EventQueue();
-    private final long endNanos;
+    private long endNanos;
+    private boolean stopped;
+    private long postponedUntilEvent;
     private long nowNanos;
     private long events;
     /** The number of events before this instant. */
@@ -62,9 +67,28 @@ final class EventLoop {
         }
     }
 
+    /** Ends the run after the present event. */
+    void stop() {
+        stopped = true;
+        endNanos = nowNanos;
+    }
+
+    /** Keeps overseer and observer from ending the run for a while, so that a burst can prove to be a storm. */
+    void postponeEarlyEnd() {
+        postponedUntilEvent = events + POSTPONED_EVENTS;
+    }
+
+    private boolean mayEndEarly() {
+        return events >= postponedUntilEvent;
+    }
+
+    private boolean goesOn() {
+        return !stopped && !queue.isEmpty();
+    }
+
     /** Runs to the end. */
     void run() {
-        while (!queue.isEmpty()) {
+        while (goesOn()) {
             step();
         }
         nowNanos = endNanos;
@@ -76,8 +100,10 @@ final class EventLoop {
      * @param overseer gets the number of events before each event, and may throw an exception
      */
     void run(LongConsumer overseer) {
-        while (!queue.isEmpty()) {
-            overseer.accept(events);
+        while (goesOn()) {
+            if (mayEndEarly()) {
+                overseer.accept(events);
+            }
             step();
         }
         nowNanos = endNanos;
@@ -85,10 +111,12 @@ final class EventLoop {
 
     /** As {@link #run(LongConsumer)}, but the run ends with the instant at which the observer has seen enough. */
     void run(LongConsumer overseer, Observer observer) {
-        while (!queue.isEmpty()) {
-            overseer.accept(events);
+        while (goesOn()) {
+            if (mayEndEarly()) {
+                overseer.accept(events);
+            }
             queue.take();
-            if (queue.atNanos() != nowNanos && observer.hasSeenEnough(nowNanos)) {
+            if (queue.atNanos() != nowNanos && observer.hasSeenEnough(nowNanos) && mayEndEarly()) {
                 return;
             }
             happen();
@@ -98,7 +126,7 @@ final class EventLoop {
 
     /** Runs until a condition holds, or until no event is left. */
     void runUntil(BooleanSupplier enough) {
-        while (!queue.isEmpty() && !enough.getAsBoolean()) {
+        while (goesOn() && !enough.getAsBoolean()) {
             step();
         }
     }

@@ -65,6 +65,7 @@ final class Kernel implements FaultCounters {
     private final Recorder recorder;
     private final HistoryRecorder history;
     private final Network network;
+    private final StormDetector storms;
     private final Effects.Pool lists = new Effects.Pool();
     /** All processes on the network: nodes, then clients. */
     private final List<SimProcess> parties = new ArrayList<>();
@@ -106,6 +107,7 @@ final class Kernel implements FaultCounters {
         this.network = new Network(setup.network().topology(), random.child("link"));
         Setup.Cluster cluster = setup.cluster();
         this.protocol = cluster.protocol();
+        this.storms = new StormDetector(loop, cluster.nodes().size());
         cluster.shards().all().forEach(shard -> services.put(shard.name(), cluster.service(shard)));
     }
 
@@ -187,7 +189,8 @@ final class Kernel implements FaultCounters {
                 others.isEmpty() ? protocol.finalState(disks.nodes()) : null,
                 causes == null ? new TreeMap<>() : causes.underWay(),
                 exceptions,
-                protocol.localMessages());
+                protocol.localMessages(),
+                storms.storm());
         Trace ended = run.trace().with(aftermath);
         return run.with(causes == null ? ended : ended.with(causes.reasons(), causes.log()));
     }
@@ -371,6 +374,7 @@ final class Kernel implements FaultCounters {
     }
 
     private void open() {
+        storms.stopAt(protocol.stormLimit());
         String usual = protocol.name();
         protocol = protocol.opened();
         for (Version version : setup.cluster().versions().values()) {
@@ -455,6 +459,10 @@ final class Kernel implements FaultCounters {
         if (watch != null && process.index < setup.cluster().nodes().size()) {
             watch.changed(loop.nowNanos(), process);
         }
+    }
+
+    StormDetector storms() {
+        return storms;
     }
 
     Recorder recorder() {

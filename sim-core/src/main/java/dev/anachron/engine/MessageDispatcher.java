@@ -93,6 +93,7 @@ final class MessageDispatcher implements Network.Carrier {
             throw new IllegalStateException("more than " + MESSAGES_AT_MOST + " messages in a run");
         }
         copies.sent(receiver, message);
+        kernel.storms().sent(from, route.to, message);
         long latencyNanos = route.link.drawLatencyNanos(message);
         if (laterNanos > 0 || network.hasRules()) {
             Envelope envelope = new Envelope(id, from.id, receiver, message, now, 0);

@@ -296,6 +296,7 @@ final class SimProcess {
                     from,
                     this,
                     message);
+            kernel.storms().received(this, message);
             handleUrgent(() -> node().onMessage(from, message, urgent), message.text());
         } else if (job.isBusy()) {
             backlog.add(message, word, loop.nowNanos());
@@ -328,6 +329,7 @@ final class SimProcess {
     }
 
     private void deliver(NodeId from, Message message, long word, long arrivedNanos) {
+        kernel.storms().received(this, message);
         recorder.delivered(
                 loop.nowNanos(), arrivedNanos, MessageDispatcher.number(word), from, this, message);
         effects.open(recorder.cause());
@@ -444,6 +446,7 @@ final class SimProcess {
             timers.disarm(entry);
             clock.rang(entry.dueNanos, entry.properlyDueNanos);
             recorder.timerFired(loop.nowNanos(), entry.dueNanos, this, entry);
+            kernel.storms().fired(this, timer);
             handleUrgent(() -> node().onTimer(timer, urgent), "its timer " + timer.text());
         } else if (job.isBusy()) {
             entry.waiting = true;
@@ -465,6 +468,7 @@ final class SimProcess {
         Timer timer = entry.timer;
         timers.disarm(entry);
         clock.rang(dueNanos, entry.properlyDueNanos);
+        kernel.storms().fired(this, timer);
         if (timer.isTraced()) {
             recorder.timerFired(loop.nowNanos(), dueNanos, this, entry);
         } else {

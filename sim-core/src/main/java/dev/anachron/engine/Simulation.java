@@ -79,7 +79,7 @@ public final class Simulation {
         return new Simulation(setup, seed, null, overseer, turn, watched, listener);
     }
 
-    /** Before each event this overseer hears how many events have happened; it stops the run by throwing. */
+    /** Before each event this overseer hears how many events have happened; it stops the run by throwing. It is not asked while a storm builds up. */
     public Simulation overseenBy(LongConsumer other) {
         return new Simulation(setup, seed, stores, other, turn, watched, listener);
     }

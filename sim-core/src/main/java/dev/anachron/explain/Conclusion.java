@@ -4,6 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.Storm;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
@@ -11,6 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A claim at the end of a story. Only a {@link Cause} names faults, and only those that other runs have confirmed. */
 public sealed interface Conclusion extends Claim {
+    /**
+     * The run ended in a storm.
+     *
+     * @param served the operations that began during it and succeeded
+     */
+    record Stormed(long atNanos, Storm storm, long served) implements Conclusion {}
+
     /**
      * The faults and clocks that the violation needs.
      *

@@ -25,6 +25,8 @@ record ConclusionSentences(Notation say) {
             return cause(cause);
         } else if (conclusion instanceof Conclusion.Lost lost) {
             return lost(lost);
+        } else if (conclusion instanceof Conclusion.Stormed stormed) {
+            return stormed(stormed);
         } else if (conclusion instanceof Conclusion.DoneAgain again) {
             return "So one request took effect " + Notation.times(again.count()) + ".";
         } else if (conclusion instanceof Conclusion.Broken broken) {
@@ -43,6 +45,18 @@ record ConclusionSentences(Notation say) {
         return most.strike().description().sentence() + " " + most.count() + " of the "
                 + most.total() + " lost writes were acknowledged between then and its end at "
                 + SimTime.moment(most.endNanos()) + ".";
+    }
+
+    private static String stormed(Conclusion.Stormed stormed) {
+        long served = stormed.served();
+        return stormed.storm().sentence() + " Meanwhile "
+                + (served == 0
+                        ? "no new operation"
+                        : served == 1 ? "one new operation" : served + " new operations")
+                + " succeeded. "
+                + (stormed.storm().stoppedRun()
+                        ? "The run was stopped here."
+                        : "The storm lasted to the end of the run.");
     }
 
     private String cause(Conclusion.Cause cause) {

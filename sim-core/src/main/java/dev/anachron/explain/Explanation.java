@@ -25,6 +25,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Span;
+import dev.anachron.trace.Storm;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -201,6 +202,9 @@ public final class Explanation {
 
     private static List<Claim> ofEvidence(
             String subject, Verdict verdict, Dossier run, Causes causes) {
+        if (subject.equals(Storm.PROMISE)) {
+            return StormStory.of(new StoryBuilder(run, causes));
+        }
         if (subject.equals(NoExceptions.NAME)) {
             return ExceptionStory.of(
                     run.trace().aftermath().exceptions().get(0), new StoryBuilder(run, causes));

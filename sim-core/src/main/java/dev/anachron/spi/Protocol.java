@@ -112,6 +112,14 @@ public interface Protocol extends EarlierHooks {
         return true;
     }
 
+    /**
+     * The number of messages or timers in one burst, unexplained by requests, at which a run is stopped as a storm. A protocol
+     * that never rests by design returns {@link Long#MAX_VALUE}.
+     */
+    default long stormLimit() {
+        return 300_000;
+    }
+
     /** Whether nodes save anything. If not, the settings of their disks have no effect. */
     default boolean usesDisks() {
         return true;

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param underWay by their ids, the disturbed messages that no receiver has taken up
  * @param exceptions those that crashed nodes, in the order of time
  * @param localMessages the number of messages of nodes that did not use the network
+ * @param storm the storm in which the run ended; null for none
  */
 public record Aftermath(
         List<Insight> onDisks,
@@ -30,13 +31,25 @@ public record Aftermath(
         @Nullable FinalState finalState,
         SortedMap<Long, Disturbance> underWay,
         List<NodeException> exceptions,
-        long localMessages) {
+        long localMessages,
+        @Nullable Storm storm) {
     /** For a run without traitors, in which all nodes were up at the end. */
     public static final Aftermath NONE = new Aftermath(List.of(), Collections.emptySortedSet());
 
     public Aftermath {
         onDisks = List.copyOf(onDisks);
         exceptions = List.copyOf(exceptions);
+    }
+
+    /** Without a storm. */
+    public Aftermath(
+            List<Insight> onDisks,
+            SortedSet<NodeId> liars,
+            @Nullable FinalState finalState,
+            SortedMap<Long, Disturbance> underWay,
+            List<NodeException> exceptions,
+            long localMessages) {
+        this(onDisks, liars, finalState, underWay, exceptions, localMessages, null);
     }
 
     /** Without local messages. */
@@ -73,6 +86,7 @@ public record Aftermath(
                 finalState,
                 underWay,
                 exceptions.stream().filter(one -> concerned.test(one.node())).toList(),
-                localMessages);
+                localMessages,
+                storm);
     }
 }

@@ -26,7 +26,7 @@ class AllocationTest {
     private static final double BYTES_AT_MOST = 0.5;
 
     private static Setup setup(Ticking protocol, long handlerNanos, long seconds) {
-        return Setups.of(protocol, 3)
+        return Setups.of(protocol.tireless(), 3)
                 .handler(handlerNanos)
                 .latency(Latency.uniform(20_000, 60_000))
                 .seconds(seconds)

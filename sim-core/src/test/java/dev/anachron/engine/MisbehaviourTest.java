@@ -10,6 +10,7 @@ import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.Message;
+import dev.anachron.spi.Protocol;
 import dev.anachron.testing.Setups;
 import dev.anachron.testing.Ticking;
 import dev.anachron.testing.Ticking.Handler;
@@ -24,12 +25,16 @@ class MisbehaviourTest {
     private static final NodeId N1 = new NodeId("n1");
 
     private static Run run(Handler onTick, Handler onPing) {
+        return run(new Ticking(onTick, onPing));
+    }
+
+    private static Run runTirelessly(Handler onTick, Handler onPing) {
+        return run(new Ticking(onTick, onPing).tireless());
+    }
+
+    private static Run run(Protocol protocol) {
         return Simulation.run(
-                Setups.of(new Ticking(onTick, onPing), 1)
-                        .handler(0)
-                        .latency(Latency.constant(0))
-                        .build(),
-                1);
+                Setups.of(protocol, 1).handler(0).latency(Latency.constant(0)).build(), 1);
     }
 
     @Test
@@ -82,7 +87,7 @@ class MisbehaviourTest {
 
     @Test
     void aTimerThatIsAlwaysDue() {
-        assertThatThrownBy(() -> run((self, out) -> out.setTimer(TICK, 0), NOTHING))
+        assertThatThrownBy(() -> runTirelessly((self, out) -> out.setTimer(TICK, 0), NOTHING))
                 .isInstanceOf(SimulationException.class)
                 .hasMessage(
                         "at 0.000001s, the timer Tick of n1: the last of 1000000 events of which"
@@ -92,7 +97,7 @@ class MisbehaviourTest {
 
     @Test
     void aMessageThatIsAlwaysAnsweredAtOnce() {
-        assertThatThrownBy(() -> run(
+        assertThatThrownBy(() -> runTirelessly(
                         (self, out) -> out.send(self, PING), (self, out) -> out.send(self, PING)))
                 .isInstanceOf(SimulationException.class)
                 .hasMessageStartingWith(
@@ -105,7 +110,7 @@ class MisbehaviourTest {
             out.send(self, PING);
             out.send(self, PING);
         };
-        assertThatThrownBy(() -> run((self, out) -> out.send(self, PING), twice))
+        assertThatThrownBy(() -> runTirelessly((self, out) -> out.send(self, PING), twice))
                 .isInstanceOf(SimulationException.class)
                 .hasMessageStartingWith("at 0.000001s, n1 receives Ping from n1: the last of more"
                         + " than 2000000 events that caused one another at this same instant");
@@ -164,5 +169,6 @@ class MisbehaviourTest {
                     }
                 });
         assertThat(run.messages().delivered()).isEqualTo(300_000);
+        assertThat(run.trace().aftermath().storm()).isNull();
     }
 }

@@ -17,9 +17,23 @@ import java.util.List;
  * A protocol whose nodes do one thing at every tick and one at every message, given as code. The timer
  * and the message are made once.
  */
-public record Ticking(Handler onTick, Handler onPing) implements Protocol {
+public record Ticking(Handler onTick, Handler onPing, boolean rests) implements Protocol {
     public static final Timer TICK = new Tick();
     public static final Message PING = new Ping();
+
+    public Ticking(Handler onTick, Handler onPing) {
+        this(onTick, onPing, true);
+    }
+
+    /** The same nodes, whose runs are not stopped as storms. */
+    public Ticking tireless() {
+        return new Ticking(onTick, onPing, false);
+    }
+
+    @Override
+    public long stormLimit() {
+        return rests ? Protocol.super.stormLimit() : Long.MAX_VALUE;
+    }
 
     /** What to do. */
     public interface Handler {

@@ -1,12 +1,12 @@
 package dev.anachron.load.section;
 
 import dev.anachron.check.Checker;
-import dev.anachron.check.Checkers;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Measures;
 import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.Faults;
 import dev.anachron.protocol.Protocols;
+import dev.anachron.report.NoStorms;
 import dev.anachron.spi.Protocol;
 import dev.anachron.workload.WorkloadKind;
 import dev.anachron.workload.Workloads;
@@ -23,7 +23,11 @@ public record Catalogues(
         List<Measure> measures) {
     public static Catalogues standard() {
         return new Catalogues(
-                Protocols.known(), Workloads.ALL, Faults.ALL, Checkers.all(), Measures.ALL);
+                Protocols.known(),
+                Workloads.ALL,
+                Faults.ALL,
+                NoStorms.withAllCheckers(),
+                Measures.ALL);
     }
 
     /** The catalogues with a protocol of the user, which replaces any other one with its name. */
@@ -33,6 +37,7 @@ public record Catalogues(
                                 .filter(other -> !other.name().equals(own.name())),
                         Stream.of(own))
                 .toList();
-        return new Catalogues(protocols, Workloads.ALL, Faults.ALL, Checkers.all(), Measures.ALL);
+        return new Catalogues(
+                protocols, Workloads.ALL, Faults.ALL, NoStorms.withAllCheckers(), Measures.ALL);
     }
 }

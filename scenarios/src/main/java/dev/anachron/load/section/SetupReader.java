@@ -13,6 +13,7 @@ import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.report.NoStorms;
 import dev.anachron.scenario.Caption;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
@@ -76,6 +77,7 @@ public final class SetupReader {
             fitting = catalogues.checkers().stream()
                     .filter(checker -> checker == Checkers.DURABILITY
                             || checker == Checkers.NO_EXCEPTIONS
+                            || checker == NoStorms.CHECKER
                             || Checkers.TRANSACTIONS.contains(checker) == transactions)
                     .toList();
         }

@@ -49,6 +49,11 @@ public final class BallGame implements Protocol {
     }
 
     @Override
+    public long stormLimit() {
+        return Long.MAX_VALUE;
+    }
+
+    @Override
     public String summary() {
         return "Whoever gets a message sends a new one to another node.";
     }

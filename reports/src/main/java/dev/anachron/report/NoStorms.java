@@ -1,0 +1,75 @@
+package dev.anachron.report;
+
+import dev.anachron.check.Checker;
+import dev.anachron.check.Checkers;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.trace.Storm;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The promise that every run makes, whether or not its scenario names it. */
+public final class NoStorms implements Checker {
+    public static final Checker CHECKER = new NoStorms();
+
+    /** What a scenario expects unless it names this promise. */
+    public static final Expectation EXPECTED =
+            new Expectation(Storm.PROMISE, new Expectation.Holds(), Storm.PROMISE + ": holds");
+
+    private NoStorms() {}
+
+    /** The checkers that users can name. */
+    public static List<Checker> withAllCheckers() {
+        return Stream.concat(Checkers.all().stream(), Stream.of(CHECKER)).toList();
+    }
+
+    /** The verdicts, of which none holds if a storm stopped the run, since the rest of it might have broken them. */
+    public static Map<String, Verdict> qualified(Map<String, Verdict> verdicts, Dossier run) {
+        Storm storm = run.trace().aftermath().storm();
+        if (storm == null || !storm.stoppedRun()) {
+            return verdicts;
+        }
+        Map<String, Verdict> open = new LinkedHashMap<>();
+        verdicts.forEach((name, verdict) -> open.put(
+                name,
+                verdict.status() == Verdict.Status.VALID
+                        ? Verdict.unknown("A storm stopped the run before its end.")
+                        : verdict));
+        return open;
+    }
+
+    @Override
+    public String name() {
+        return Storm.PROMISE;
+    }
+
+    @Override
+    public String promise() {
+        return "Nodes do not keep themselves busy with a storm of messages or timers.";
+    }
+
+    @Override
+    public boolean needsTrace() {
+        return true;
+    }
+
+    @Override
+    public Verdict judge(Dossier run) {
+        return check(run);
+    }
+
+    @Override
+    public Verdict check(Dossier part) {
+        Storm storm = part.trace().aftermath().storm();
+        return storm == null
+                ? Verdict.valid("The run did not end in a storm.")
+                : Verdict.invalid(
+                        storm.sentence(),
+                        List.of(new Verdict.Evidence(
+                                -1, storm.fromNanos(), storm.sentence(), List.of(storm.node()))));
+    }
+}
