@@ -4,6 +4,7 @@ import dev.anachron.base.Digits;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.scenario.Expectation.Written;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
@@ -159,7 +160,7 @@ public final class SweepJson {
         JsonObject node = new JsonObject();
         node.put("format", FORMAT);
         node.set("sweep", design(design));
-        node.put("met", summary.outcome() == Tally.Outcome.MET);
+        node.put("met", summary.outcome() == SearchOutcome.MET);
         node.put("seeds", summary.seeds());
         node.put("runs", summary.runs());
         node.put("failed", summary.failed());
@@ -276,7 +277,7 @@ public final class SweepJson {
         JsonObject node = new JsonObject();
         node.put("expect", came.expected().text());
         node.put("sense", came.expected().sometimes() ? "sometimes" : "always");
-        node.put("met", came.outcome() == Tally.Outcome.MET);
+        node.put("met", came.outcome() == SearchOutcome.MET);
         node.put("metBy", came.met());
         node.set("unmet", seeds(came.unmet()));
         node.set("undecided", seeds(came.undecided()));

@@ -1,7 +1,6 @@
 package dev.anachron.sweep;
 
-import dev.anachron.sweep.Tally.Came;
-import dev.anachron.sweep.Tally.Outcome;
+import dev.anachron.report.SearchOutcome;
 
 import java.util.List;
 import java.util.SortedMap;
@@ -51,14 +50,7 @@ public record Summary(Design design, long seeds, List<Tally> tallies, List<Paire
      * The outcome of all expectations. An unmet one outweighs undecided ones, and a failed run
      * counts as unmet.
      */
-    public Outcome outcome() {
-        List<Outcome> all = tallies.stream()
-                .flatMap(tally -> tally.expectations().stream())
-                .map(Came::outcome)
-                .toList();
-        if (failed() > 0 || all.contains(Outcome.NOT_MET)) {
-            return Outcome.NOT_MET;
-        }
-        return all.contains(Outcome.UNDECIDED) ? Outcome.UNDECIDED : Outcome.MET;
+    public SearchOutcome outcome() {
+        return tallies.stream().map(Tally::outcome).reduce(SearchOutcome.MET, SearchOutcome::and);
     }
 }

@@ -1,5 +1,8 @@
 package dev.anachron.sweep;
 
+import dev.anachron.report.Doubt;
+import dev.anachron.report.NoStorms;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.sweep.RunLine.Failed;
 import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
@@ -27,6 +30,9 @@ public final class Tally {
     private final Seeds vacuous = new Seeds();
     private long runs;
     private long ended;
+    /** The runs that broke nothing and left a promise undecided, if the cell names none that matters. */
+    private long inconclusive;
+
     /** A hash over all traces in order. It is equal in two cells only if their runs were equal. */
     private long traces;
 
@@ -82,6 +88,11 @@ public final class Tally {
                                     .add(number));
             for (Unmet one : ran.unmet()) {
                 named(one.undecided() ? unsure : unmet, one.expect()).add(run);
+            }
+            if (cell.expectations().isEmpty()
+                    && ran.violated().isEmpty()
+                    && !ran.undecided().isEmpty()) {
+                inconclusive++;
             }
             if (ran.vacuous()) {
                 vacuous.add(run);
@@ -155,7 +166,24 @@ public final class Tally {
                     named(unmet, expected.text()),
                     named(unsure, expected.text())));
         }
+        Cell.Expected calm = new Cell.Expected(NoStorms.EXPECTED.written(), false);
+        Seeds storms = unmet.get(calm.text());
+        if (storms != null && !cell.expectations().contains(calm)) {
+            came.add(new Came(calm, ended, storms, new Seeds()));
+        }
         return came;
+    }
+
+    /** Why the runs that finished prove too little; empty if they were a real test. */
+    public List<Doubt> doubts() {
+        return Doubt.of(ended, inconclusive, ended - vacuous.count());
+    }
+
+    /** The outcome of all runs. One that did not finish counts as a failure. */
+    public SearchOutcome outcome() {
+        return expectations().stream()
+                .map(Came::outcome)
+                .reduce(SearchOutcome.of(ended < runs, doubts()), SearchOutcome::and);
     }
 
     /**
@@ -172,22 +200,15 @@ public final class Tally {
         }
 
         /** Its outcome over all seeds. */
-        public Outcome outcome() {
+        public SearchOutcome outcome() {
             if (runs == 0) {
-                return Outcome.UNDECIDED;
+                return SearchOutcome.UNDECIDED;
             }
             if (expected.sometimes() ? met() > 0 : met() == runs) {
-                return Outcome.MET;
+                return SearchOutcome.MET;
             }
             boolean open = expected.sometimes() ? undecided.count() > 0 : unmet.count() == 0;
-            return open ? Outcome.UNDECIDED : Outcome.NOT_MET;
+            return open ? SearchOutcome.UNDECIDED : SearchOutcome.NOT_MET;
         }
-    }
-
-    /** The outcome of an expectation. */
-    public enum Outcome {
-        MET,
-        NOT_MET,
-        UNDECIDED
     }
 }

@@ -3,12 +3,12 @@ package dev.anachron.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.scenario.Expectation.Written;
 import dev.anachron.sweep.RunLine.Failed;
 import dev.anachron.sweep.RunLine.How;
 import dev.anachron.sweep.RunLine.Ran;
 import dev.anachron.sweep.RunLine.Unmet;
-import dev.anachron.sweep.Tally.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,7 +64,7 @@ class TallyTest {
         assertThat(latency.mean()).isEqualTo(1.5);
         assertThat(tally.expectations())
                 .extracting(Tally.Came::outcome)
-                .containsExactly(Outcome.NOT_MET, Outcome.MET);
+                .containsExactly(SearchOutcome.NOT_MET, SearchOutcome.MET);
     }
 
     /** Of ten runs. */
@@ -78,7 +78,8 @@ class TallyTest {
         " 9,  1, NOT_MET,   UNDECIDED",
         " 0, 10, UNDECIDED, UNDECIDED"
     })
-    void alwaysAndSometimes(int unmet, int undecided, Outcome always, Outcome sometimes) {
+    void alwaysAndSometimes(
+            int unmet, int undecided, SearchOutcome always, SearchOutcome sometimes) {
         for (int seed = 1; seed <= 10; seed++) {
             boolean open = seed <= undecided;
             boolean not = seed > undecided && seed <= undecided + unmet;
@@ -101,7 +102,7 @@ class TallyTest {
     void noRunAtAllDecidesNothing() {
         assertThat(tally.expectations())
                 .extracting(Tally.Came::outcome)
-                .containsOnly(Outcome.UNDECIDED);
+                .containsOnly(SearchOutcome.UNDECIDED);
     }
 
     @Test

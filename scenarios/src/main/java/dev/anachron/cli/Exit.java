@@ -1,5 +1,7 @@
 package dev.anachron.cli;
 
+import dev.anachron.report.SearchOutcome;
+
 /** The exit codes, on which users' scripts rely. */
 final class Exit {
     /** All expectations are met, or the runs are equal. */
@@ -8,10 +10,18 @@ final class Exit {
     static final int NOT_MET = 1;
     /** Bad usage or invalid input. */
     static final int USAGE = 2;
-    /** A checker has exceeded its budget. */
+    /** A checker has exceeded its budget, or a search has proved too little. */
     static final int UNDECIDED = 3;
     /** An error in Anachron itself. */
     static final int OWN_FAULT = 70;
 
     private Exit() {}
+
+    static int of(SearchOutcome outcome) {
+        return switch (outcome) {
+            case MET -> OK;
+            case NOT_MET -> NOT_MET;
+            case UNDECIDED -> UNDECIDED;
+        };
+    }
 }

@@ -3,6 +3,7 @@ package dev.anachron.cli;
 import dev.anachron.library.OwnProtocols;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
@@ -87,11 +88,11 @@ final class HuntCommand implements Callable<Integer> {
                     variant,
                     new Hunt(Draft.of(loaded.variantYaml(variant.name())), hunting.scope()));
         }
-        boolean found = false;
+        SearchOutcome outcome = SearchOutcome.MET;
         for (Map.Entry<Scenario.Variant, Hunt> hunt : hunts.entrySet()) {
-            found |= hunt(hunt.getValue(), scenario, hunt.getKey(), root);
+            outcome = outcome.and(hunt(hunt.getValue(), scenario, hunt.getKey(), root));
         }
-        return found ? Exit.NOT_MET : Exit.OK;
+        return Exit.of(outcome);
     }
 
     private Path folder(Path root, Scenario scenario, Scenario.Variant variant, int finding) {
@@ -119,8 +120,7 @@ final class HuntCommand implements Callable<Integer> {
         return Files.exists(folder.resolve("result.json"));
     }
 
-    /** Returns whether it has found anything. */
-    private boolean hunt(Hunt hunt, Scenario scenario, Scenario.Variant variant, Path root)
+    private SearchOutcome hunt(Hunt hunt, Scenario scenario, Scenario.Variant variant, Path root)
             throws Exception {
         Hunt.Budget budget = hunting.budget(scenario.variants().size());
         HuntText text = new HuntText(terminal());
@@ -135,6 +135,9 @@ final class HuntCommand implements Callable<Integer> {
             progress.found(all);
             if (all.isEmpty() || hunting.all) {
                 text.tried(result.tried(), result.sightings().size());
+            }
+            if (result.outcome() == SearchOutcome.UNDECIDED) {
+                text.undecided(result.doubts());
             }
             List<Sighting> reported = new ArrayList<>();
             for (Sighting sighting : all) {
@@ -170,7 +173,7 @@ final class HuntCommand implements Callable<Integer> {
             if ((number == 0 || hunting.all) && isResult(unused)) {
                 text.earlier(unused);
             }
-            return number > 0;
+            return result.outcome();
         }
     }
 

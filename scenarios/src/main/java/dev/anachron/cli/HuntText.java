@@ -1,5 +1,6 @@
 package dev.anachron.cli;
 
+import dev.anachron.report.Doubt;
 import dev.anachron.run.cause.Specimen;
 import dev.anachron.run.hunt.Hunt;
 import dev.anachron.run.hunt.Sighting;
@@ -60,7 +61,13 @@ record HuntText(Terminal terminal) {
         field(
                 "nodes",
                 tried.sizes().stream().map(String::valueOf).collect(Collectors.joining(", ")));
-        field("faults", tried.faults().isEmpty() ? "none had an effect" : counts(tried.faults()));
+        field(
+                "faults",
+                tried.faults().isEmpty()
+                        ? (tried.undecided() > 0
+                                ? "none had an effect in a run that ended"
+                                : "none had an effect")
+                        : counts(tried.faults()));
         field(
                 "covered",
                 count(tried.states()) + " states of the cluster, " + count(tried.operations())
@@ -73,8 +80,13 @@ record HuntText(Terminal terminal) {
         if (tried.undecided() > 0) {
             field(
                     "undecided",
-                    count(tried.undecided()) + " runs were too long, or too hard for a checker");
+                    count(tried.undecided())
+                            + " runs were too long, too hard for a checker, or ended by an exception");
         }
+    }
+
+    void undecided(List<Doubt> doubts) {
+        line(terminal.doubtful("Undecided") + ": " + Doubt.joined(doubts) + ".");
     }
 
     void found(Sighting sighting) {

@@ -1,7 +1,7 @@
 package dev.anachron.cli;
 
-import dev.anachron.run.sweep.Limits;
 import dev.anachron.run.sweep.StoppingRule;
+import dev.anachron.search.RunLimits;
 import dev.anachron.sweep.Design.Part;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
@@ -52,7 +52,7 @@ final class SweepArguments {
     @Option(
             names = "--events",
             paramLabel = "N",
-            defaultValue = "100000000",
+            defaultValue = "" + RunLimits.USUAL_EVENTS,
             converter = CountConverter.class,
             description = "Give up a run with more events; 100000000 by default.")
     Long events;
@@ -68,8 +68,8 @@ final class SweepArguments {
     /** The first and the last seed. */
     record Seeds(long first, long last) {}
 
-    Limits limits() {
-        return new Limits(events, Math.multiplyExact(patience, 1_000 * MILLION));
+    RunLimits limits() {
+        return new RunLimits(events, Math.multiplyExact(patience, 1_000 * MILLION));
     }
 
     StoppingRule enough() {

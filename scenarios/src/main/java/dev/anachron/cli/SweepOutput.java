@@ -40,10 +40,6 @@ final class SweepOutput {
         } else {
             new SweepText(terminal, summary).print(folder);
         }
-        return switch (summary.outcome()) {
-            case MET -> Exit.OK;
-            case NOT_MET -> Exit.NOT_MET;
-            case UNDECIDED -> Exit.UNDECIDED;
-        };
+        return Exit.of(summary.outcome());
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.cli;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.page.SweepView;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.Tally;
 import dev.anachron.sweep.Tally.Came;
@@ -125,21 +126,21 @@ final class SweepText {
                 .flatMap(tally -> tally.expectations().stream())
                 .toList();
         long met =
-                all.stream().filter(came -> came.outcome() == Tally.Outcome.MET).count();
+                all.stream().filter(came -> came.outcome() == SearchOutcome.MET).count();
         terminal.out().println();
         terminal.out()
                 .println(terminal.bold("expected") + ": " + met + " of " + all.size()
                         + " expectations met");
         for (Tally tally : summary.tallies()) {
             tally.expectations().stream()
-                    .filter(came -> came.outcome() != Tally.Outcome.MET)
+                    .filter(came -> came.outcome() != SearchOutcome.MET)
                     .forEach(came -> expectation(tally, came));
         }
     }
 
     private void expectation(Tally tally, Came came) {
         String sense = came.expected().sometimes() ? "some seed" : "every seed";
-        String sign = came.outcome() == Tally.Outcome.NOT_MET
+        String sign = came.outcome() == SearchOutcome.NOT_MET
                 ? terminal.bad("NOT MET")
                 : terminal.doubtful("undecided");
         terminal.out()
@@ -163,6 +164,16 @@ final class SweepText {
 
     private void failures() {
         for (Tally tally : summary.tallies()) {
+            if (tally.outcome() == SearchOutcome.UNDECIDED) {
+                tally.doubts()
+                        .forEach(doubt -> terminal.out()
+                                .println("  " + padded(tally) + "  "
+                                        + terminal.doubtful("undecided") + ": " + doubt.text()
+                                        + tally.vacuous().first().stream()
+                                                .findFirst()
+                                                .map(run -> "; see " + run.replay())
+                                                .orElse("")));
+            }
             tally.failed()
                     .forEach((how, seeds) -> terminal.out()
                             .println("  " + padded(tally) + "  " + terminal.bad(how) + " "

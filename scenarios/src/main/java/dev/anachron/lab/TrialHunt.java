@@ -2,6 +2,8 @@ package dev.anachron.lab;
 
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.report.Doubt;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.run.Runs;
@@ -34,14 +36,12 @@ record TrialHunt(Draft draft, List<String> promises) {
                     null,
                     null,
                     new Hunt.Watcher() {});
-            if (!result.sightings().isEmpty()) {
+            if (result.outcome() == SearchOutcome.NOT_MET) {
                 throw new AssertionError(told(hunt, result.sightings().get(0), seed));
             }
-            for (String promise : promises) {
-                if (!result.tried().tested().containsKey(promise)) {
-                    throw new AssertionError(
-                            promise + " was never put to the test in " + runs + " runs");
-                }
+            if (result.outcome() == SearchOutcome.UNDECIDED) {
+                throw new AssertionError("The hunt of " + runs + " runs is undecided: "
+                        + Doubt.joined(result.doubts()));
             }
         } catch (UnhuntableException e) {
             throw new IllegalArgumentException(e.getMessage(), e);

@@ -2,16 +2,14 @@ package dev.anachron.lab;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
-import dev.anachron.check.Checkers;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.engine.Run;
-import dev.anachron.engine.Simulation;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Nearest;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.NoStorms;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
@@ -19,7 +17,14 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
 import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.search.BoundedRun;
+import dev.anachron.search.Promises;
+import dev.anachron.search.Recording;
+import dev.anachron.search.RunLimits;
+import dev.anachron.search.RunResult;
+import dev.anachron.search.Symptom;
 import dev.anachron.store.TraceStores;
+import dev.anachron.trace.Storm;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,10 +33,13 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Checks promises in runs, and describes violations in messages for failed tests. */
 final class TrialRunner {
+    private static final RunLimits LIMITS = RunLimits.ofEvents(RunLimits.USUAL_EVENTS);
+
     private final List<String> promises;
     /** The reason why each promise has not been tested so far. */
     private final Map<String, String> untested = new LinkedHashMap<>();
@@ -52,7 +60,8 @@ final class TrialRunner {
     }
 
     private static void need(String promise) {
-        List<String> known = Checkers.all().stream().map(Checker::name).toList();
+        List<String> known =
+                NoStorms.withAllCheckers().stream().map(Checker::name).toList();
         if (!known.contains(promise)) {
             throw new IllegalArgumentException(
                     "there is no promise '" + promise + "'" + Nearest.expectation(promise, known));
@@ -86,23 +95,33 @@ final class TrialRunner {
         }
     }
 
+    /** Fails if the run does not end, or ends in a storm that the test is not about. */
     private Map<String, Verdict> verdicts(Loaded loaded) {
         Variant variant = loaded.scenario().variants().get(0);
+        long seed = loaded.scenario().seed();
         try (TraceStores stores = TraceStores.temporary()) {
-            Run run = Simulation.of(variant.setup(), loaded.scenario().seed())
-                    .into(stores.store())
-                    .run();
-            Map<String, Verdict> all = Judgement.verdicts(promises, run);
-            Map<String, Verdict> asked = new LinkedHashMap<>();
-            promises.forEach(promise -> asked.put(promise, all.get(promise)));
-            return asked;
-        } catch (SimulationException e) {
-            throw e.withSeed(loaded.scenario().seed());
-        } catch (AssertionError e) {
-            throw new AssertionError(
-                    e.getMessage() + " (an assertion of a node, seed "
-                            + loaded.scenario().seed() + ")",
-                    e);
+            RunResult result = new BoundedRun(
+                            variant.setup(), seed, LIMITS, Promises.named(promises))
+                    .run(Recording.whole(stores));
+            if (result instanceof RunResult.OutOfBudget over && over.limit() != null) {
+                throw new AssertionError("The run with seed " + seed + " is undecided: "
+                        + LIMITS.exceeded(over.limit()));
+            } else if (result instanceof RunResult.Failed failed) {
+                if (failed.thrown() instanceof SimulationException e) {
+                    throw e.withSeed(seed);
+                } else if (failed.thrown() instanceof StackOverflowError e) {
+                    throw e;
+                } else if (failed.thrown() != null) {
+                    throw new AssertionError(
+                            failed.symptom().reason() + " (an assertion of a node, seed " + seed
+                                    + ")",
+                            failed.thrown());
+                } else if (failed.symptom().kind() == Symptom.Kind.STORM
+                        && !promises.equals(List.of(Storm.PROMISE))) {
+                    throw new AssertionError(told(loaded, Storm.PROMISE));
+                }
+            }
+            return Objects.requireNonNull(result.assessment()).verdicts();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

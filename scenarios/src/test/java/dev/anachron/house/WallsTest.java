@@ -44,7 +44,7 @@ class WallsTest {
     private static final String[] REPORTS =
             packages("codec report picture player page store result export sweep");
     private static final String[] SCENARIOS = packages(
-            "text load library program maelstrom histories run lab host rewrite cli browser wasm");
+            "text load library program maelstrom histories run search lab host rewrite cli browser wasm");
 
     private static final JavaClasses HOUSE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

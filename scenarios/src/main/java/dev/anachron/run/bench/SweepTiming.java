@@ -5,10 +5,10 @@ import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.run.sweep.Engine.Crew;
 import dev.anachron.run.sweep.Grid;
-import dev.anachron.run.sweep.Limits;
 import dev.anachron.run.sweep.Task;
 import dev.anachron.run.sweep.ThisMachine;
 import dev.anachron.run.sweep.Trials;
+import dev.anachron.search.RunLimits;
 import dev.anachron.sweep.RunLine.Ending;
 
 import java.util.Arrays;
@@ -31,7 +31,7 @@ public final class SweepTiming {
     /** The best-known scenario: five variants with ten simulated seconds each. */
     public static final String SCENARIO = "dethroned-leader";
 
-    private static final Limits LIMITS = new Limits(Long.MAX_VALUE, 60_000_000_000L);
+    private static final RunLimits LIMITS = new RunLimits(Long.MAX_VALUE, 60_000_000_000L);
     private static final double NANOS = 1e9;
     /**
      * The warm-up takes this many times as long as one measurement, since Java compiles during the

@@ -9,7 +9,6 @@ import dev.anachron.check.measure.Waits;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.engine.Simulation.Turn;
-import dev.anachron.engine.SimulationException;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Explanation;
@@ -18,10 +17,14 @@ import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
-import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Setup;
+import dev.anachron.search.Assessment;
+import dev.anachron.search.BoundedRun;
+import dev.anachron.search.Promises;
+import dev.anachron.search.Recording;
+import dev.anachron.search.RunLimits;
+import dev.anachron.search.Symptom;
 import dev.anachron.store.TraceStores;
-import dev.anachron.trace.TraceStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.BitSet;
@@ -29,8 +32,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoublePredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds out whether other set-ups have the same kind of violation with the same seed.
  *
- * @param breach the kind of the violation
+ * @param symptom the kind of the violation
  * @param limit the promise if it is about a number; otherwise null
  * @param asBad whether a number that breaks the promise is about as bad as in the original run
  * @param alike whether a run that breaks the promise does so for the same reason
@@ -48,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * @param events the greatest number of events; a run with more gives no answer
  */
 record Counterfactual(
-        Breach breach,
+        Symptom symptom,
         @Nullable Limit limit,
         DoublePredicate asBad,
         Predicate<Dossier> alike,
@@ -73,7 +78,7 @@ record Counterfactual(
                 .findFirst()
                 .orElse(null);
         return new Counterfactual(
-                Breach.of(finding, run.history()),
+                Symptom.of(finding.checker(), finding.verdict(), run),
                 limit,
                 number -> true,
                 dossier -> true,
@@ -108,7 +113,7 @@ record Counterfactual(
     }
 
     private Counterfactual asBadAs(DoublePredicate other) {
-        return new Counterfactual(breach, limit, other, alike, proof, seed, events);
+        return new Counterfactual(symptom, limit, other, alike, proof, seed, events);
     }
 
     /** Whether a number is further from what the limit allows than another one that breaks it, too. */
@@ -121,24 +126,19 @@ record Counterfactual(
 
     /** What the limit is about, in a run of that set-up; not a number when it is not known. */
     private double number(Setup setup) {
-        try (TraceStores stores = TraceStores.temporary()) {
-            Run run = Simulation.of(setup, seed)
-                    .into(stores.store())
-                    .overseenBy(this::oversee)
-                    .run();
-            return Objects.requireNonNull(limit)
-                    .measure()
-                    .measure(new Dossier(run.history(), run.trace()));
-        } catch (TooLongException | SimulationException e) {
-            return Double.NaN;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ask(setup, List.of(), Recording::whole, ended -> number(ended.run()))
+                .orElse(Double.NaN);
+    }
+
+    private double number(Run run) {
+        return Objects.requireNonNull(limit)
+                .measure()
+                .measure(new Dossier(run.history(), run.trace()));
     }
 
     /** The same question for another seed. */
     Counterfactual from(long other) {
-        return new Counterfactual(breach, limit, asBad, alike, proof, other, events);
+        return new Counterfactual(symptom, limit, asBad, alike, proof, other, events);
     }
 
     /**
@@ -146,14 +146,14 @@ record Counterfactual(
      * half a second, and for the same kind of reason.
      */
     Counterfactual ofTheSameKind(Judged judged) {
-        String subject = breach.promise();
+        String subject = symptom.promise();
         if (!Waits.isAbout(subject) || !Waits.hasStory(subject, judged.dossier())) {
             return this;
         }
         long waitedNanos = Math.min(QUIET_NANOS, Waits.longestNanos(subject, judged.dossier()));
         Set<Object> kinds = kinds(subject, judged.dossier());
         return new Counterfactual(
-                breach,
+                symptom,
                 limit,
                 asBad,
                 run -> Waits.longestNanos(subject, run) >= waitedNanos
@@ -185,58 +185,62 @@ record Counterfactual(
         UNDECIDED
     }
 
-    /** Simulates a run. */
-    private interface Simulator {
-        Run run(TraceStore store);
-    }
-
     Answer of(Setup setup) {
         return of(List.of(this), setup).get(0);
     }
 
     /** The answers to several questions about the same run. */
     static List<Answer> of(List<Counterfactual> questions, Setup setup) {
-        Counterfactual first = questions.get(0);
-        return answers(
-                questions,
-                store -> Simulation.of(setup, first.seed)
-                        .into(store)
-                        .overseenBy(first::oversee)
-                        .run());
+        return answers(questions, setup, Recording::whole);
     }
 
     /** The answer for a run that is equal up to a moment, with new random choices from there on. */
     Answer of(Setup setup, Turn turn) {
         return answers(
                         List.of(this),
-                        store -> Simulation.of(setup, seed)
-                                .into(store)
+                        setup,
+                        stores -> (same, from, overseer) -> Simulation.of(same, from)
+                                .into(stores.store())
                                 .turning(turn)
-                                .overseenBy(this::oversee)
+                                .overseenBy(overseer)
                                 .run())
                 .get(0);
     }
 
-    private static List<Answer> answers(List<Counterfactual> questions, Simulator simulator) {
+    private static List<Answer> answers(
+            List<Counterfactual> questions,
+            Setup setup,
+            Function<TraceStores, Recording> recording) {
+        List<String> promises = questions.stream()
+                .filter(question -> question.limit == null)
+                .map(question -> question.symptom.promise())
+                .toList();
+        return questions
+                .get(0)
+                .ask(
+                        setup,
+                        promises,
+                        recording,
+                        ended -> questions.stream()
+                                .map(question -> question.answer(ended.verdicts(), ended.run()))
+                                .toList())
+                .orElse(Collections.nCopies(questions.size(), Answer.UNDECIDED));
+    }
+
+    /** Asks about a run while its trace can be read; empty if it did not come to an end. */
+    private <T> Optional<T> ask(
+            Setup setup,
+            List<String> promises,
+            Function<TraceStores, Recording> recording,
+            Function<Assessment, T> question) {
         try (TraceStores stores = TraceStores.temporary()) {
-            return of(questions, simulator.run(stores.store()));
-        } catch (TooLongException | SimulationException e) {
-            return Collections.nCopies(questions.size(), Answer.UNDECIDED);
+            BoundedRun run = new BoundedRun(
+                    setup, seed, RunLimits.ofEvents(events), Promises.named(promises));
+            return Optional.ofNullable(run.run(recording.apply(stores)).assessment())
+                    .map(question);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static List<Answer> of(List<Counterfactual> questions, Run run) {
-        Map<String, Verdict> verdicts = Judgement.verdicts(
-                questions.stream()
-                        .filter(question -> question.limit == null)
-                        .map(question -> question.breach.promise())
-                        .toList(),
-                run);
-        return questions.stream()
-                .map(question -> question.answer(verdicts, run))
-                .toList();
     }
 
     private Answer answer(Map<String, Verdict> verdicts, Run run) {
@@ -244,16 +248,15 @@ record Counterfactual(
             Dossier dossier = new Dossier(run.history(), run.trace());
             double number = limit.measure().measure(dossier);
             if (Double.isNaN(number) || limit.kept().test(number)) {
-                return Answer.KEPT;
+                return run.trace().aftermath().storm() == null ? Answer.KEPT : Answer.UNDECIDED;
             }
             return asBad.test(number) && alike.test(dossier) ? Answer.BROKEN : Answer.OTHERWISE;
         }
-        Verdict verdict = Objects.requireNonNull(verdicts.get(breach.promise()));
+        Verdict verdict = Objects.requireNonNull(verdicts.get(symptom.promise()));
         boolean same = verdict.status() == Verdict.Status.INVALID
-                && !proof.isEmpty()
-                && run.history().operations().containsAll(proof);
-        if ((same || breach.sameAs(verdict, run.history()))
-                && alike.test(new Dossier(run.history(), run.trace()))) {
+                && (symptom.isLike(Symptom.of(symptom.promise(), verdict, run))
+                        || (!proof.isEmpty() && run.history().operations().containsAll(proof)));
+        if (same && alike.test(new Dossier(run.history(), run.trace()))) {
             return Answer.BROKEN;
         }
         return switch (verdict.status()) {
@@ -261,15 +264,5 @@ record Counterfactual(
             case INVALID -> Answer.OTHERWISE;
             case UNKNOWN -> Answer.UNDECIDED;
         };
-    }
-
-    private void oversee(long happened) {
-        if (happened > events) {
-            throw new TooLongException();
-        }
-    }
-
-    private static final class TooLongException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
     }
 }

@@ -2,7 +2,6 @@ package dev.anachron.run.grade;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
-import dev.anachron.engine.Simulation;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.library.OwnProtocols;
 import dev.anachron.load.InvalidScenarioException;
@@ -15,15 +14,21 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Met;
 import dev.anachron.run.Judgement;
-import dev.anachron.run.Progress;
-import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
 import dev.anachron.run.cause.Shrink;
 import dev.anachron.run.cause.StoryCauses;
 import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.search.BoundedRun;
+import dev.anachron.search.Promises;
+import dev.anachron.search.Recording;
+import dev.anachron.search.RunLimits;
+import dev.anachron.search.RunResult;
 import dev.anachron.store.TraceStores;
+import dev.anachron.trace.Storm;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * machine, since work is limited by events and runs, not by time.
  */
 public final class Grading {
-    /** More than any task needs. A protocol that sends messages without end exceeds it. */
-    private static final long EVENTS_AT_MOST = 5_000_000;
+    /** More than any task needs. */
+    private static final RunLimits LIMITS = RunLimits.ofEvents(5_000_000);
 
     /** The number of smaller scenarios that are tried for the hint. */
     private static final int SMALLER = 300;
@@ -100,17 +105,15 @@ public final class Grading {
             Loaded loaded =
                     ScenarioLoader.load(task.scenario(), new Overrides(List.of(), seed, List.of()));
             try {
-                List<Simulated> runs = runs(loaded, stores);
+                List<Judged> runs = runs(loaded, stores);
                 repeats &= i > 0 || hashes(runs).equals(hashes(runs(loaded, stores)));
-                for (Simulated run : runs) {
-                    Judged judged = Judgement.inShort(run);
+                for (Judged judged : runs) {
                     if (!passes(judged)) {
-                        return new Failure.Unmet(
-                                loaded, Judgement.check(List.of(run)).get(0));
+                        return new Failure.Unmet(loaded, inFull(judged));
                     }
-                    if (part.isGraded(run.variant())) {
+                    if (part.isGraded(judged.variant())) {
                         vacuity.merge(
-                                run.variant().name(),
+                                judged.variant().name(),
                                 judged.vacuity(),
                                 (before, now) -> now.isEmpty() ? now : before);
                     }
@@ -118,9 +121,9 @@ public final class Grading {
                 if (!part.workedIn(runs)) {
                     return new Failure.Idle();
                 }
-            } catch (SimulationException | NoEndException e) {
-                return new Failure.Thrown(e.getMessage() + place(e.getCause()));
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (NoEndException e) {
+                return new Failure.Thrown(String.valueOf(e.getMessage()));
+            } catch (RuntimeException e) {
                 String line = OwnProtocols.lineAtFault(e);
                 if (line == null) {
                     throw e;
@@ -141,25 +144,37 @@ public final class Grading {
         return line == null ? "" : " in " + line;
     }
 
-    private static List<Simulated> runs(Loaded loaded, TraceStores stores) {
-        return Watchdog.of(() -> Runs.simulate(
-                loaded.scenario(),
-                (setup, seed) -> Simulation.of(setup, seed)
-                        .into(stores.store())
-                        .overseenBy(Grading::limit)
-                        .run(),
-                Progress.NONE));
+    private static List<Judged> runs(Loaded loaded, TraceStores stores) {
+        return loaded.scenario().variants().stream()
+                .map(variant -> run(variant, loaded.scenario().seed(), stores))
+                .toList();
     }
 
-    private static List<String> hashes(List<Simulated> runs) {
-        return runs.stream().map(one -> one.run().trace().hash()).toList();
-    }
-
-    private static void limit(long events) {
-        if (events > EVENTS_AT_MOST) {
-            throw new NoEndException(
-                    "the protocol has not come to an end after " + EVENTS_AT_MOST + " events");
+    private static Judged run(Variant variant, long seed, TraceStores stores) {
+        // Only the student's handlers are timed, since checkers have budgets of their own.
+        Recording watched = (setup, from, overseer) ->
+                Watchdog.of(() -> Recording.whole(stores).simulate(setup, from, overseer));
+        RunResult result =
+                new BoundedRun(variant.setup(), seed, LIMITS, Promises.of(variant)).run(watched);
+        Judged judged = result.judged();
+        if (judged != null) {
+            return judged;
+        } else if (result instanceof RunResult.Failed failed) {
+            Throwable thrown = failed.thrown();
+            throw new NoEndException(failed.symptom().reason()
+                    + place(thrown instanceof SimulationException e ? e.getCause() : thrown));
         }
+        throw new NoEndException(
+                "the protocol has not come to an end after " + LIMITS.events() + " events");
+    }
+
+    private static Judged inFull(Judged judged) {
+        return Judgement.check(List.of(new Simulated(judged.variant(), judged.run())))
+                .get(0);
+    }
+
+    private static List<String> hashes(List<Judged> runs) {
+        return runs.stream().map(one -> one.run().trace().hash()).toList();
     }
 
     /**
@@ -194,7 +209,7 @@ public final class Grading {
                         .anyMatch(met -> !met.met()
                                 && met.expectation().subject().equals(finding.checker())))
                 .filter(finding -> finding.verdict().status() == Verdict.Status.INVALID)
-                .findFirst();
+                .min(Comparator.comparing(finding -> !finding.checker().equals(Storm.PROMISE)));
         if (broken.isEmpty()) {
             return judged.expectations().stream()
                     .filter(met -> !met.met() || judged.idle(met))
@@ -213,7 +228,7 @@ public final class Grading {
                         (runs, found) -> {})
                 .yaml();
         Loaded again = ScenarioLoader.load(new Source("the smallest", smallest), Overrides.NONE);
-        return story(StoryCauses.of(Judgement.check(runs(again, stores)).get(0)), promise);
+        return story(StoryCauses.of(inFull(runs(again, stores).get(0))), promise);
     }
 
     private static List<String> story(Judged judged, String promise) {

@@ -1,6 +1,6 @@
 package dev.anachron.run.grade;
 
-/** A handler of the protocol does not end. */
+/** A graded run has not come to its end; the message is the hint for the student. */
 final class NoEndException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Problem;
 import dev.anachron.load.course.Lab;
-import dev.anachron.run.Simulated;
+import dev.anachron.report.Judged;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
@@ -73,19 +73,18 @@ record StudentsPart(List<String> protocols) {
     }
 
     /** Whether the student's nodes did something in a graded run. Nodes that do nothing meet many bounds. */
-    boolean workedIn(List<Simulated> runs) {
+    boolean workedIn(List<Judged> runs) {
         return runs.stream()
                 .filter(run -> isGraded(run.variant()))
                 .anyMatch(run -> served(run) && acted(run));
     }
 
     /** Whether an operation succeeded, unless there was none or the task allows all to fail. */
-    private static boolean served(Simulated simulated) {
-        List<Operation> operations = simulated.run().history().operations();
+    private static boolean served(Judged judged) {
+        List<Operation> operations = judged.run().history().operations();
         return operations.isEmpty()
                 || operations.stream().anyMatch(Operation::ok)
-                || simulated.variant().expectations().stream()
-                        .anyMatch(StudentsPart::limitsAnswers);
+                || judged.variant().expectations().stream().anyMatch(StudentsPart::limitsAnswers);
     }
 
     private static boolean limitsAnswers(Expectation expectation) {
@@ -96,15 +95,15 @@ record StudentsPart(List<String> protocols) {
     }
 
     /** Whether a node sent a message or noted a fact while it ran the student's code. */
-    private boolean acted(Simulated simulated) {
-        Cluster cluster = simulated.variant().setup().cluster();
-        Run run = simulated.run();
+    private boolean acted(Judged judged) {
+        Cluster cluster = judged.variant().setup().cluster();
+        Run run = judged.run();
         List<NodeId> fromStart = cluster.nodes().stream()
                 .filter(node -> !cluster.shards().routers().contains(node))
                 .filter(node -> isOwn(cluster.version(node)))
                 .toList();
         return actedSince(0, fromStart, run)
-                || (upgradesToIt(simulated.variant())
+                || (upgradesToIt(judged.variant())
                         && run.faults().stream()
                                 .anyMatch(fault -> fault.type() == FaultType.UPGRADE
                                         && actedAfterRestart(fault, run)));

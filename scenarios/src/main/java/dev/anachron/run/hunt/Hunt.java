@@ -4,6 +4,8 @@ import dev.anachron.check.Checkers;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.report.Doubt;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.run.cause.Shrink;
 import dev.anachron.run.cause.Specimen;
 import dev.anachron.run.sweep.Engine;
@@ -58,8 +60,14 @@ public final class Hunt {
      *
      * @param sightings the first run for each cause
      * @param lookalikes runs that may share a cause with one of those, but do not {@linkplain Sighting#repeats repeat} it
+     * @param doubts why the runs prove too little if there is no finding
      */
-    public record Result(Tried tried, List<Sighting> sightings, List<Sighting> lookalikes) {}
+    public record Result(
+            Tried tried, List<Sighting> sightings, List<Sighting> lookalikes, List<Doubt> doubts) {
+        public SearchOutcome outcome() {
+            return SearchOutcome.of(!sightings.isEmpty(), doubts);
+        }
+    }
 
     /**
      * Prepares a hunt, with a few calm runs.
@@ -154,7 +162,7 @@ public final class Hunt {
         } finally {
             rounds.end();
         }
-        return new Result(tried, causes, lookalikes);
+        return new Result(tried, causes, lookalikes, tried.doubts(subject.scope.promises()));
     }
 
     /** The rounds of one part in their order. A round after the end of the budget has no runs. */

@@ -10,27 +10,37 @@ import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.engine.Observer;
 import dev.anachron.engine.Run;
-import dev.anachron.engine.SecondLook;
-import dev.anachron.engine.SimulationException;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Limits;
 import dev.anachron.scenario.Setup;
+import dev.anachron.search.Assessment;
+import dev.anachron.search.BoundedRun;
+import dev.anachron.search.Promises;
+import dev.anachron.search.Recording;
+import dev.anachron.search.RunLimits;
+import dev.anachron.search.RunResult;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.Aftermath;
 import dev.anachron.trace.FaultType;
-import dev.anachron.trace.NodeException;
-import java.util.ArrayList;
+import dev.anachron.trace.Storm;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs set-ups, and says what went wrong in them. Several threads may use it. */
 record Oracle(Subject subject) {
 
     /** A usual run has a few thousand. */
-    private static final long EVENTS_AT_MOST = 200_000;
+    private static final RunLimits USUAL = RunLimits.ofEvents(200_000);
+
+    /** For a busy cluster that does not serve, so that its stall is not excused by its events. */
+    private static final RunLimits EXTENDED = RunLimits.ofEvents(2_000_000);
+
+    private static final Verdict KEPT = Verdict.valid("It was watched during the run.");
 
     /** The steps of a checker's search. A harder history is left undecided, since other runs use the time better. */
     private static final long STEPS_AT_MOST = 50_000;
@@ -40,26 +50,15 @@ record Oracle(Subject subject) {
                     Checker::name, one -> one.within(STEPS_AT_MOST), (one, same) -> one));
 
     /**
-     * The result of a run.
-     *
-     * @param symptom null if nothing went wrong
-     * @param run null if it was given up or aborted
-     * @param tested the promises that it could have broken
-     * @param undecided whether it was given up, or a checker did not decide
-     */
-    record Outcome(
-            @Nullable Symptom symptom, @Nullable Run run, List<String> tested, boolean undecided) {}
-
-    private static final class TooLongException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
-
-    /**
      * Runs a set-up until something goes wrong.
      *
      * @param coverage takes the states of a new run, which ends when the cluster has recovered; null for a run of full length
      */
-    Outcome judge(Setup setup, long seed, @Nullable Coverage coverage) {
+    RunResult judge(Setup setup, long seed, @Nullable Coverage coverage) {
+        return judge(setup, seed, coverage, USUAL);
+    }
+
+    private RunResult judge(Setup setup, long seed, @Nullable Coverage coverage, RunLimits limits) {
         List<String> promises = subject.demands.promises(setup);
         Monitor monitor = new Monitor(
                 subject,
@@ -67,21 +66,13 @@ record Oracle(Subject subject) {
                 promises,
                 mustRecover(setup) && !setup.endsWithReads() ? subject.demanded() : List.of(),
                 coverage);
-        try {
-            return judged(
-                    SecondLook.observed(setup, seed, Oracle::oversee, monitor), promises, monitor);
-        } catch (TooLongException e) {
-            return new Outcome(null, null, List.of(), true);
-        } catch (SimulationException | AssertionError | StackOverflowError e) {
-            return new Outcome(
-                    Symptom.abort(String.valueOf(e.getMessage())), null, List.of(), false);
-        }
-    }
-
-    private static void oversee(long events) {
-        if (events > EVENTS_AT_MOST) {
-            throw new TooLongException();
-        }
+        RunResult result = new BoundedRun(
+                        setup, seed, limits, run -> assessed(run, promises, monitor))
+                .run(Recording.observed(monitor));
+        boolean mayStall = result instanceof RunResult.OutOfBudget
+                && result.assessment() == null
+                && !monitor.recovery.hasServed();
+        return mayStall && limits.equals(USUAL) ? judge(setup, seed, coverage, EXTENDED) : result;
     }
 
     /** A removed node that does not know it is heard and hears nothing, as over a partial link (Raft dissertation, section
@@ -99,39 +90,34 @@ record Oracle(Subject subject) {
                 && (!removes || (away == 0 && Demands.liveness(setup).despitePartialLinks()));
     }
 
-    private Outcome judged(Run run, List<String> promises, Monitor monitor) {
+    private Assessment assessed(Run run, List<String> promises, Monitor monitor) {
         Guard.Breach breach = monitor.breach();
-        List<NodeException> thrown = run.trace().aftermath().exceptions();
-        if (breach != null) {
-            return new Outcome(
-                    Symptom.violation(breach.promise(), breach.verdict()), run, List.of(), false);
-        } else if (!thrown.isEmpty()) {
-            return new Outcome(
-                    subject.scope.judges(NoExceptions.NAME) ? Symptom.of(thrown.get(0)) : null,
-                    run,
-                    List.of(),
-                    false);
+        Aftermath end = run.trace().aftermath();
+        if (end.storm() != null) {
+            return new Assessment(run, Map.of(), null, null);
+        } else if (breach != null) {
+            return new Assessment(run, Map.of(breach.promise(), breach.verdict()), null, null);
         }
-        List<String> tested = new ArrayList<>(
-                subject.scope.judges(NoExceptions.NAME) ? List.of(NoExceptions.NAME) : List.of());
-        promises.stream().filter(monitor::hasTested).forEach(tested::add);
-        boolean undecided = false;
-        for (Map.Entry<String, Verdict> one : verdicts(
-                        promises, new Dossier(run.history(), run.trace()), monitor)
-                .entrySet()) {
-            Verdict verdict = one.getValue();
-            if (verdict.status() == Verdict.Status.INVALID) {
-                return new Outcome(Symptom.violation(one.getKey(), verdict), run, tested, false);
-            }
-            undecided |= verdict.status() == Verdict.Status.UNKNOWN;
-            if (verdict.status() == Verdict.Status.VALID && verdict.tested()) {
-                tested.add(one.getKey());
-            }
+        Dossier dossier = new Dossier(run.history(), run.trace());
+        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        if (subject.scope.judges(NoExceptions.NAME)) {
+            verdicts.put(NoExceptions.NAME, Checkers.NO_EXCEPTIONS.judge(dossier));
         }
-        if (monitor.recovery.demandsAnything()) {
-            tested.add(Scope.LIVENESS);
+        if (!end.exceptions().isEmpty()) {
+            verdicts.putIfAbsent(NoExceptions.NAME, Verdict.unknown("An exception ended the run."));
+            return new Assessment(run, verdicts, null, null);
         }
-        return new Outcome(monitor.recovery.stall(run.simulatedNanos()), run, tested, undecided);
+        promises.stream()
+                .filter(monitor::hasTested)
+                .forEach(promise -> verdicts.put(promise, KEPT));
+        verdicts.putAll(verdicts(promises, dossier, monitor));
+        if (subject.scope.promises().contains(Storm.PROMISE)) {
+            verdicts.put(Storm.PROMISE, KEPT);
+        }
+        if (monitor.recovery.hasServedAny()) {
+            verdicts.put(Scope.LIVENESS, KEPT);
+        }
+        return new Assessment(run, verdicts, monitor.recovery.stall(run.simulatedNanos()), null);
     }
 
     /** The verdicts that the monitor cannot give. Those that follow from linearizability are not searched for. */
@@ -169,19 +155,20 @@ record Oracle(Subject subject) {
 
     /** All promises that a run breaks if it goes on after its first violation. */
     List<String> broken(Setup setup, long seed) {
-        try {
-            Run run = SecondLook.observed(setup, seed, Oracle::oversee, new Observer() {});
-            return CheckerRunner.judge(
-                            checkers(subject.demands.promises(setup)),
-                            new Dossier(run.history(), run.trace()),
-                            List.of())
-                    .entrySet()
-                    .stream()
-                    .filter(one -> one.getValue().status() == Verdict.Status.INVALID)
-                    .map(Map.Entry::getKey)
-                    .toList();
-        } catch (TooLongException | SimulationException e) {
-            return List.of();
-        }
+        Promises all = run -> new Assessment(
+                run,
+                CheckerRunner.judge(
+                        checkers(subject.demands.promises(setup)),
+                        new Dossier(run.history(), run.trace()),
+                        List.of()),
+                null,
+                null);
+        return Stream.ofNullable(new BoundedRun(setup, seed, USUAL, all)
+                        .run(Recording.observed(new Observer() {}))
+                        .assessment())
+                .flatMap(ended -> ended.verdicts().entrySet().stream())
+                .filter(one -> one.getValue().status() == Verdict.Status.INVALID)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }

@@ -11,6 +11,7 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.search.Symptom;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.AppliedEntries;
 import dev.anachron.trace.FaultType;
@@ -182,6 +183,11 @@ final class Recovery {
         return !kinds.isEmpty();
     }
 
+    /** Whether a demanded operation has succeeded since the last fault. */
+    boolean hasServedAny() {
+        return kinds.stream().anyMatch(kind -> kind.served);
+    }
+
     boolean hasServed() {
         for (Kind kind : kinds) {
             if (!kind.served) {
@@ -214,7 +220,6 @@ final class Recovery {
                     : new Symptom(
                             Symptom.Kind.LAG,
                             Scope.LIVENESS,
-                            "",
                             behind.node() + " has not applied entry " + behind.entry() + " in the "
                                     + SimTime.span(quietNanos) + " after "
                                     + SimTime.moment(calmNanos)
@@ -224,7 +229,6 @@ final class Recovery {
         return new Symptom(
                 Symptom.Kind.STALL,
                 Scope.LIVENESS,
-                "",
                 "No " + what + " succeeded in the " + SimTime.span(quietNanos) + " after "
                         + SimTime.moment(calmNanos) + ", although "
                         + (forGood.isEmpty() ? "all nodes were" : "enough nodes were")

@@ -1,7 +1,6 @@
 package dev.anachron.run.hunt;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.measure.BehindFor;
 import dev.anachron.engine.Simulation;
 import dev.anachron.engine.SimulationException;
@@ -14,6 +13,7 @@ import dev.anachron.run.cause.Shrink;
 import dev.anachron.run.cause.Specimen;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.search.Symptom;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.FaultType;
 
@@ -47,7 +47,7 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
                                 .flatMap(limit -> Limits.exceeded(limit).stream())
                                 .findFirst()
                                 .orElse("violated"));
-            case EXCEPTION -> named.withText("expect." + NoExceptions.NAME, "violated");
+            case EXCEPTION, STORM -> named.withText("expect." + symptom.promise(), "violated");
             case STALL -> stalling(named, RECOVERY, subject);
             case LAG -> stalling(named, BehindFor.NAME, subject);
             case ABORT -> named;
@@ -75,7 +75,12 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
                         draft,
                         first,
                         test,
-                        new Shrink.Budget(isOfLiveness() ? STALL_RUNS : RUNS, PATIENCE_NANOS, jobs),
+                        new Shrink.Budget(
+                                isOfLiveness() || symptom.kind() == Symptom.Kind.STORM
+                                        ? STALL_RUNS
+                                        : RUNS,
+                                PATIENCE_NANOS,
+                                jobs),
                         watcher)
                 .yaml()));
     }
@@ -128,8 +133,8 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
 
     Optional<Specimen> told(TraceStores stores) throws InvalidScenarioException {
         return switch (symptom.kind()) {
-            case VIOLATION -> Optional.of(Specimen.told(draft, symptom.subject(), stores));
-            case EXCEPTION -> Optional.of(Specimen.told(draft, NoExceptions.NAME, stores));
+            case VIOLATION, EXCEPTION, STORM ->
+                Optional.of(Specimen.told(draft, symptom.promise(), stores));
             case STALL -> Optional.of(stall(stores));
             case LAG -> Optional.of(withReason(stores));
             case ABORT -> Optional.empty();

@@ -5,6 +5,9 @@ import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.load.Draft;
 import dev.anachron.scenario.Setup;
+import dev.anachron.search.Assessment;
+import dev.anachron.search.RunResult;
+import dev.anachron.search.Symptom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -83,13 +86,14 @@ final class Search {
             return null;
         }
         coverage.begin(experiment);
-        Oracle.Outcome outcome = oracle.judge(setup, experiment.seed(), coverage);
+        RunResult outcome = oracle.judge(setup, experiment.seed(), coverage);
         tried.add(experiment, outcome);
         Symptom symptom = outcome.symptom();
         if (symptom == null) {
             return null;
         }
-        Run run = outcome.run();
+        Assessment ended = outcome.assessment();
+        Run run = ended == null ? null : ended.run();
         long endNanos = run == null ? setup.durationNanos() : run.simulatedNanos();
         Draft cut = cut(draft, setup, endNanos);
         Sighting bare = new Sighting(0, symptom, "", List.of(), Set.of()).reducedTo(cut);

@@ -2,6 +2,7 @@ package dev.anachron.run.hunt;
 
 import dev.anachron.check.invariant.Guard;
 import dev.anachron.load.Draft;
+import dev.anachron.search.Symptom;
 import dev.anachron.spi.FailureMode;
 
 import java.io.Serializable;
@@ -62,7 +63,10 @@ public record Sighting(
     public boolean sharesCauseWith(Sighting other) {
         boolean exceptions = symptom.kind() == Symptom.Kind.EXCEPTION
                 && other.symptom.kind() == Symptom.Kind.EXCEPTION;
-        return symptom.isLike(other.symptom)
-                || (!exceptions && !Collections.disjoint(broken, other.broken));
+        return exceptions
+                ? symptom.isLike(other.symptom)
+                : (symptom.kind() == other.symptom.kind()
+                                && symptom.subject().equals(other.symptom.subject()))
+                        || !Collections.disjoint(broken, other.broken);
     }
 }

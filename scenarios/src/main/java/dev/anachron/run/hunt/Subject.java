@@ -28,6 +28,7 @@ import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Storm;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -148,7 +149,7 @@ final class Subject {
                 .toList();
         List<String> limited = limits.stream().map(Expectation::subject).toList();
         List<String> possible = Stream.of(
-                        known, limited, List.of(NoExceptions.NAME, Scope.LIVENESS))
+                        known, limited, List.of(NoExceptions.NAME, Storm.PROMISE, Scope.LIVENESS))
                 .flatMap(List::stream)
                 .toList();
         for (String promise : scope.promises()) {

@@ -1,15 +1,21 @@
 package dev.anachron.run.hunt;
 
 import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
+import dev.anachron.report.Doubt;
 import dev.anachron.scenario.Setup;
+import dev.anachron.search.Assessment;
+import dev.anachron.search.RunResult;
 
 import java.io.Serializable;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What some runs have tried and covered. */
 public final class Tried implements Serializable {
@@ -18,6 +24,9 @@ public final class Tried implements Serializable {
 
     private long runs;
     private long undecided;
+    /** The runs that could have shown a failure. */
+    private long tests;
+
     private long events;
     private long operations;
     private final TreeSet<Integer> sizes = new TreeSet<>();
@@ -31,14 +40,17 @@ public final class Tried implements Serializable {
         undecided++;
     }
 
-    void add(Experiment experiment, Oracle.Outcome outcome) {
+    void add(Experiment experiment, RunResult result) {
         runs++;
-        undecided += outcome.undecided() ? 1 : 0;
+        undecided += result instanceof RunResult.OutOfBudget ? 1 : 0;
         Setup.Cluster cluster = experiment.stage().calm().cluster();
         sizes.add(cluster.nodes().size() - cluster.shards().routers().size());
-        outcome.tested().forEach(promise -> tested.merge(promise, 1L, Long::sum));
-        Run run = outcome.run();
-        if (run != null) {
+        Assessment ended = result.assessment();
+        if (ended != null) {
+            Run run = ended.run();
+            List<String> promises = ended.tested();
+            promises.forEach(promise -> tested.merge(promise, 1L, Long::sum));
+            tests += !promises.isEmpty() && hasWorked(run) ? 1 : 0;
             events += run.events();
             operations += run.history().operations().size();
             for (Run.FaultReport fault : run.faults()) {
@@ -50,6 +62,24 @@ public final class Tried implements Serializable {
         }
     }
 
+    /** Nodes that do nothing break few promises. */
+    private static boolean hasWorked(Run run) {
+        List<Operation> operations = run.history().operations();
+        return operations.isEmpty()
+                ? run.messages().sent() > 0
+                : operations.stream().anyMatch(Operation::ok);
+    }
+
+    /** Why these runs prove too little, if the user named these promises. */
+    List<Doubt> doubts(List<String> named) {
+        return Stream.concat(
+                        Doubt.of(runs, undecided, faults.isEmpty() ? 0 : tests).stream(),
+                        named.stream()
+                                .filter(promise -> !tested.containsKey(promise))
+                                .map(Doubt.Untested::new))
+                .toList();
+    }
+
     void reached(Set<Long> some) {
         states.addAll(some);
     }
@@ -57,6 +87,7 @@ public final class Tried implements Serializable {
     void add(Tried round) {
         runs += round.runs;
         undecided += round.undecided;
+        tests += round.tests;
         events += round.events;
         operations += round.operations;
         sizes.addAll(round.sizes);
@@ -69,7 +100,7 @@ public final class Tried implements Serializable {
         return runs;
     }
 
-    /** The runs that were too long, or too hard for a checker. */
+    /** The runs that were too long, too hard for a checker, or ended by an exception that is not judged. */
     public long undecided() {
         return undecided;
     }

@@ -55,6 +55,9 @@ public final class SweepFiles {
         List<Test> tests = new ArrayList<>();
         tally.expectations().forEach(came -> tests.add(test(came)));
         tests.add(endings(tally));
+        tally.doubts()
+                .forEach(doubt -> tests.add(new Test(
+                        "the runs are a real test", Outcome.SKIPPED, doubt.text(), List.of())));
         return tests;
     }
 

@@ -1,5 +1,6 @@
 package dev.anachron.run.sweep;
 
+import dev.anachron.search.RunLimits;
 import dev.anachron.sweep.RunLine.Ending;
 
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.List;
  * @param choices for each combination of the grid, the scenario's YAML, which needs no other files
  * @param limits the limits of each run
  */
-public record SweepJob(List<String> choices, Limits limits)
+public record SweepJob(List<String> choices, RunLimits limits)
         implements Tasks.Errand<Task, List<Ending>> {
     public SweepJob {
         choices = List.copyOf(choices);

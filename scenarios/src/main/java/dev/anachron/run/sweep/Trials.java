@@ -1,9 +1,8 @@
 package dev.anachron.run.sweep;
 
 import dev.anachron.check.Verdict;
-import dev.anachron.engine.Run;
-import dev.anachron.engine.SecondLook;
-import dev.anachron.engine.Simulation;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.history.Operation;
 import dev.anachron.library.OwnProtocols;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
@@ -14,9 +13,14 @@ import dev.anachron.load.Source;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
-import dev.anachron.run.Simulated;
+import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Sense;
 import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.search.BoundedRun;
+import dev.anachron.search.Promises;
+import dev.anachron.search.Recording;
+import dev.anachron.search.RunLimits;
+import dev.anachron.search.RunResult;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.RunLine.Ending;
@@ -44,11 +48,11 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     /** For each choice, its variants with a nemesis, by name. */
     private final List<Map<String, Draft>> drafts;
 
-    private final Limits limits;
+    private final RunLimits limits;
     /** Variants with a checker that reads every event. */
     private final Set<String> readThrough = ConcurrentHashMap.newKeySet();
 
-    private Trials(List<Loaded> choices, Limits limits) {
+    private Trials(List<Loaded> choices, RunLimits limits) {
         this.choices = List.copyOf(choices);
         this.drafts = choices.stream().map(Trials::drafts).toList();
         this.limits = limits;
@@ -60,7 +64,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
      * @param only the variants to run; empty for all
      * @throws InvalidScenarioException with all problems of the first invalid combination
      */
-    public static Trials of(Source source, Grid grid, List<String> only, Limits limits)
+    public static Trials of(Source source, Grid grid, List<String> only, RunLimits limits)
             throws InvalidScenarioException {
         List<Loaded> choices = new ArrayList<>();
         for (List<String> choice : grid.choices()) {
@@ -130,8 +134,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
 
     @Override
     public List<Ending> givenUp(Task task) {
-        Ending hung = new Failed(How.HUNG, Overseer.EndedException.why(limits));
-        return Collections.nCopies(variants(task.choice()), hung);
+        return Collections.nCopies(variants(task.choice()), exceeded(RunLimits.Kind.REAL_TIME));
     }
 
     private int variants(int choice) {
@@ -167,36 +170,47 @@ public final class Trials implements Tasks<Task, List<Ending>> {
 
     private Ending ending(Variant variant, long seed) {
         try (TraceStores stores = TraceStores.temporary()) {
-            Run run = simulate(variant, seed, stores);
-            Run probed = SecondLook.probed(run, variant.setup());
-            Ran ran = ran(Judgement.inShort(new Simulated(variant, probed)));
-            if (run.trace().events() instanceof InsightEvents insights && insights.wasTooLittle()) {
+            // All events are kept only if a checker reads them; most checkers need a fifth.
+            RunResult result = new BoundedRun(variant.setup(), seed, limits, Promises.of(variant))
+                    .run(
+                            readThrough.contains(variant.name())
+                                    ? Recording.whole(stores)
+                                    : Recording.onDemand(stores));
+            if (result instanceof RunResult.OutOfBudget over && over.limit() != null) {
+                return exceeded(over.limit());
+            } else if (result instanceof RunResult.Failed failed && failed.thrown() != null) {
+                return new Failed(How.CRASHED, failed.thrown().toString());
+            }
+            Judged judged = Objects.requireNonNull(result.judged());
+            Ran ran = ran(judged);
+            if (judged.run().trace().events() instanceof InsightEvents insights
+                    && insights.wasTooLittle()) {
                 readThrough.add(variant.name());
             }
             return ran;
-        } catch (Overseer.EndedException e) {
-            return new Failed(e.how(), String.valueOf(e.getMessage()));
-        } catch (IOException
-                | RuntimeException
-                | AssertionError
-                | StackOverflowError
-                | OutOfMemoryError e) {
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
             return new Failed(How.CRASHED, e.toString());
         }
     }
 
-    /**
-     * Simulates a variant. All events are kept only if a checker reads them; most checkers need a
-     * fifth.
-     */
-    private Run simulate(Variant variant, long seed, TraceStores stores) {
-        Overseer overseer = new Overseer(limits);
-        return readThrough.contains(variant.name())
-                ? Simulation.of(variant.setup(), seed)
-                        .into(stores.store())
-                        .overseenBy(overseer)
-                        .run()
-                : SecondLook.onDemand(stores::store, variant.setup(), seed, overseer);
+    private Ending exceeded(RunLimits.Kind limit) {
+        return new Failed(
+                limit == RunLimits.Kind.EVENTS ? How.OUT_OF_BUDGET : How.HUNG,
+                limits.exceeded(limit));
+    }
+
+    /** Nodes that serve nobody break no promise and count no error. Only a scenario about that outage learns from it. */
+    private static boolean isIdle(Judged judged) {
+        List<Operation> operations = judged.run().history().operations();
+        return !operations.isEmpty()
+                && operations.stream().noneMatch(Operation::ok)
+                && judged.expectations().stream()
+                        .map(Judged.Met::expectation)
+                        .noneMatch(one -> one.demand() instanceof Expectation.Violated
+                                || Waits.isAbout(one.subject())
+                                || one.subject().startsWith("availability")
+                                || (one.demand().aboutNumber()
+                                        && judged.measure(one.subject()) > 0));
     }
 
     private static Ran ran(Judged judged) {
@@ -212,7 +226,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         return new Ran(
                 judged.run().trace().hash(),
                 judged.run().events(),
-                !judged.vacuity().isEmpty(),
+                !judged.vacuity().isEmpty() || isIdle(judged),
                 with(judged, Verdict.Status.INVALID),
                 with(judged, Verdict.Status.UNKNOWN),
                 measures,

@@ -2,6 +2,7 @@ package dev.anachron.run.cause;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Causes;
@@ -20,6 +21,7 @@ import dev.anachron.run.cause.Shrink.Budget;
 import dev.anachron.run.cause.Shrink.Shrunk;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup;
+import dev.anachron.search.Symptom;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -210,8 +212,11 @@ class ShrinkTest {
     }
 
     private static void assertSameBreach(Broken broken, Judged small) {
-        Breach breach = Breach.of(broken.finding(), broken.judged().run().history());
-        assertThat(breach.sameAs(small.verdict(breach.promise()), small.run().history()))
+        String promise = broken.finding().checker();
+        Symptom symptom =
+                Symptom.of(promise, broken.finding().verdict(), broken.judged().run());
+        assertThat(small.verdict(promise).status()).isEqualTo(Verdict.Status.INVALID);
+        assertThat(symptom.isLike(Symptom.of(promise, small.verdict(promise), small.run())))
                 .isTrue();
         assertThat(small.met()).isTrue();
     }

@@ -6,6 +6,7 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.load.Draft;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.search.Symptom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,10 +8,10 @@ import dev.anachron.load.Source;
 import dev.anachron.run.hunt.Hunt;
 import dev.anachron.run.hunt.Scope;
 import dev.anachron.run.sweep.Grid;
-import dev.anachron.run.sweep.Limits;
 import dev.anachron.run.sweep.Task;
 import dev.anachron.run.sweep.ThisMachine;
 import dev.anachron.run.sweep.Trials;
+import dev.anachron.search.RunLimits;
 import dev.anachron.sweep.Design.Part;
 import dev.anachron.sweep.RunLine;
 
@@ -153,7 +153,7 @@ public final class Hunting {
                 new Source("blind.yaml", row.blind().yaml()),
                 Grid.of(List.of()),
                 List.of(),
-                new Limits(Long.MAX_VALUE, SimTime.seconds(60)));
+                new RunLimits(Long.MAX_VALUE, SimTime.seconds(60)));
         for (long next = seed * 1_000_000; now() - begun < limit; next++) {
             if (!(trials.result(new Task(0, next)).get(0) instanceof RunLine.Ran ran)
                     || !ran.violated().isEmpty()

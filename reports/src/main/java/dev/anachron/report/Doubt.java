@@ -1,0 +1,52 @@
+package dev.anachron.report;
+
+import dev.anachron.base.Digits;
+
+import java.util.List;
+
+/** A reason for which a search without a failure is undecided. */
+public sealed interface Doubt {
+    /** As a clause. */
+    String text();
+
+    static String joined(List<Doubt> doubts) {
+        return String.join("; ", doubts.stream().map(Doubt::text).toList());
+    }
+
+    /**
+     * The doubts that any search can have.
+     *
+     * @param tests the runs that could have shown a failure
+     */
+    static List<Doubt> of(long runs, long undecided, long tests) {
+        if (2 * undecided > runs) {
+            return List.of(new FewDecided(runs - undecided, runs));
+        }
+        return tests == 0 ? List.of(new NothingTested()) : List.of();
+    }
+
+    /** Less than half of the runs were decided. */
+    record FewDecided(long decided, long runs) implements Doubt {
+        @Override
+        public String text() {
+            return "only " + Digits.grouped(decided) + " of " + Digits.grouped(runs)
+                    + " runs were decided";
+        }
+    }
+
+    /** No run could have shown a failure. */
+    record NothingTested() implements Doubt {
+        @Override
+        public String text() {
+            return "no run was a real test";
+        }
+    }
+
+    /** No run could have broken a promise that the user named. */
+    record Untested(String promise) implements Doubt {
+        @Override
+        public String text() {
+            return promise + " was never put to the test";
+        }
+    }
+}
