@@ -65,6 +65,7 @@ final class Kernel implements FaultCounters {
     private final Recorder recorder;
     private final HistoryRecorder history;
     private final Network network;
+    private final StormDetector storms;
     private final Effects.Pool lists = new Effects.Pool();
     /** All processes on the network: nodes, then clients. */
     private final List<SimProcess> parties = new ArrayList<>();
@@ -106,6 +107,7 @@ final class Kernel implements FaultCounters {
         this.network = new Network(setup.network().topology(), random.child("link"));
         Setup.Cluster cluster = setup.cluster();
         this.protocol = cluster.protocol();
+        this.storms = new StormDetector(loop, cluster.nodes().size());
         cluster.shards().all().forEach(shard -> services.put(shard.name(), cluster.service(shard)));
     }
 
@@ -188,7 +190,8 @@ final class Kernel implements FaultCounters {
                 causes == null ? new TreeMap<>() : causes.underWay(),
                 exceptions,
                 protocol.localMessages(),
-                loop.nowNanos());
+                loop.nowNanos(),
+                storms.storm());
         Trace ended = run.trace().with(aftermath);
         return run.with(causes == null ? ended : ended.with(causes.reasons(), causes.log()));
     }
@@ -372,6 +375,7 @@ final class Kernel implements FaultCounters {
     }
 
     private void open() {
+        storms.stopAt(protocol.stormLimit());
         String usual = protocol.name();
         protocol = protocol.opened();
         for (Version version : setup.cluster().versions().values()) {
@@ -456,6 +460,10 @@ final class Kernel implements FaultCounters {
         if (watch != null && process.index < setup.cluster().nodes().size()) {
             watch.changed(loop.nowNanos(), process);
         }
+    }
+
+    StormDetector storms() {
+        return storms;
     }
 
     Recorder recorder() {

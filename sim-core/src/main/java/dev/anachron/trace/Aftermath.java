@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param exceptions those that crashed nodes, in the order of time
  * @param localMessages the number of messages of nodes that did not use the network
  * @param endNanos when the run ended, which may be long after its last event; 0 if unknown
+ * @param storm the storm in which the run ended; null for none
  */
 public record Aftermath(
         List<Insight> onDisks,
@@ -32,13 +33,25 @@ public record Aftermath(
         SortedMap<Long, Disturbance> underWay,
         List<NodeException> exceptions,
         long localMessages,
-        long endNanos) {
+        long endNanos,
+        @Nullable Storm storm) {
     /** For a run without traitors, in which all nodes were up at the end. */
     public static final Aftermath NONE = new Aftermath(List.of(), Collections.emptySortedSet());
 
     public Aftermath {
         onDisks = List.copyOf(onDisks);
         exceptions = List.copyOf(exceptions);
+    }
+
+    /** Without a storm. */
+    public Aftermath(
+            List<Insight> onDisks,
+            SortedSet<NodeId> liars,
+            @Nullable FinalState finalState,
+            SortedMap<Long, Disturbance> underWay,
+            List<NodeException> exceptions,
+            long localMessages) {
+        this(onDisks, liars, finalState, underWay, exceptions, localMessages, 0, null);
     }
 
     /** Without local messages. */
@@ -48,7 +61,7 @@ public record Aftermath(
             @Nullable FinalState finalState,
             SortedMap<Long, Disturbance> underWay,
             List<NodeException> exceptions) {
-        this(onDisks, liars, finalState, underWay, exceptions, 0, 0);
+        this(onDisks, liars, finalState, underWay, exceptions, 0);
     }
 
     /** Without exceptions. */
@@ -76,6 +89,7 @@ public record Aftermath(
                 underWay,
                 exceptions.stream().filter(one -> concerned.test(one.node())).toList(),
                 localMessages,
-                endNanos);
+                endNanos,
+                storm);
     }
 }
