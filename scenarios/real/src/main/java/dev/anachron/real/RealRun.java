@@ -1,7 +1,7 @@
 package dev.anachron.real;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.base.Value;
+import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.txn.TransactionNames;
 import dev.anachron.engine.Observer;
 import dev.anachron.engine.Run;
@@ -197,38 +197,31 @@ final class RealRun implements Observer {
         stopped.remove(node);
     }
 
-    private double lostWrites(History history) throws ExecutionException, InterruptedException {
+    private Optional<List<Operation>> lostWrites(History history)
+            throws ExecutionException, InterruptedException {
         Optional<NodeId> leader = nodes.stream()
                 .filter(node -> role(node).leads())
                 .max(Comparator.comparingLong(node -> role(node).epoch()))
                 .filter(node -> !stopped.contains(node)
                         && cluster.server(node).process().isListening());
         if (leader.isEmpty()) {
-            return Double.NaN;
+            return Optional.empty();
         }
         try {
             Set<String> kept = threads.submit(cluster.server(leader.get()).client()::changes)
                     .get(ANSWERS_WITHIN_SECONDS, TimeUnit.SECONDS);
-            return (double) TransactionNames.of(history).entrySet().stream()
-                    .filter(named -> changed(named.getValue()) && !kept.contains(named.getKey()))
-                    .count();
+            return Optional.of(TransactionNames.of(history).entrySet().stream()
+                    .filter(named -> Durability.isBinding(named.getValue())
+                            && !kept.contains(named.getKey()))
+                    .map(Map.Entry::getValue)
+                    .toList());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException) {
-                return Double.NaN;
+                return Optional.empty();
             }
             throw e;
         } catch (TimeoutException e) {
-            return Double.NaN;
+            return Optional.empty();
         }
-    }
-
-    private static boolean changed(Operation operation) {
-        if (operation.value() instanceof Value.Actions done) {
-            return done.actions().stream().anyMatch(action -> action.kind().writes());
-        }
-        return operation.ok()
-                && !operation.isRead()
-                && !(operation.command().conditional()
-                        && operation.value().equals(Value.of(false)));
     }
 }

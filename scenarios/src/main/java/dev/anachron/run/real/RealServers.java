@@ -2,12 +2,14 @@ package dev.anachron.run.real;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.TraceStore;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** Runs set-ups on installed servers. The implementation needs their clients, so it is a module of its own. */
@@ -48,14 +50,14 @@ public interface RealServers {
     /**
      * A run on real servers.
      *
-     * @param lostWrites the acknowledged changes that the last leader lacks; NaN if it could not be asked
+     * @param lostWrites the acknowledged changes that the last leader lacks; empty if it could not be asked
      * @param errors how often the clients' library reported each error
      * @param logs the output of each server, by its name
      * @param lateNanos the longest time by which the machine delayed an event
      */
     record Result(
             Run run,
-            double lostWrites,
+            Optional<List<Operation>> lostWrites,
             SortedMap<String, Integer> errors,
             SortedMap<String, String> logs,
             long lateNanos) {}

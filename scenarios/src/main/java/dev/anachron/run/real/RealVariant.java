@@ -2,9 +2,10 @@ package dev.anachron.run.real;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.measure.LostWrites;
+import dev.anachron.check.invariant.Durability;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
+import dev.anachron.history.Operation;
 import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree.Mapping;
@@ -123,8 +124,10 @@ public record RealVariant(
     }
 
     private RunSample sample(Run simulated) {
-        double lostWrites =
-                new LostWrites().measure(new Dossier(simulated.history(), simulated.trace()));
+        Dossier dossier = new Dossier(simulated.history(), simulated.trace());
+        Optional<List<Operation>> lostWrites = Durability.isKnown(dossier)
+                ? Optional.of(Durability.lost(dossier))
+                : Optional.empty();
         return new Sampling(variant.name(), variant.setup(), simulated, lostWrites)
                 .sample(plan(simulated, simulated.seed()).isLockstep());
     }

@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Checkers;
+import dev.anachron.check.Measure;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.measure.Aborts;
 import dev.anachron.check.measure.LostWrites;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,16 +50,16 @@ final class Sampling {
     private final Setup setup;
     private final Run run;
     private final Judged seen;
-    private final double lostWrites;
+    private final RealDurability durability;
     /** The number of aborted attempts, by the name of their transaction. */
     private final Map<String, Integer> aborts = new TreeMap<>();
 
-    Sampling(String name, Setup setup, Run run, double lostWrites) {
+    Sampling(String name, Setup setup, Run run, Optional<List<Operation>> lostWrites) {
         this.run = run;
         this.setup = setup;
-        this.lostWrites = lostWrites;
-        this.seen = ClientJudgement.of(
-                name, run.history(), run.faults(), setup.cluster().nodes(), run.simulatedNanos());
+        this.durability = RealDurability.of(run, lostWrites);
+        this.seen = withDurability(ClientJudgement.of(
+                name, run.history(), run.faults(), setup.cluster().nodes(), run.simulatedNanos()));
         if (setup.cluster().transactions()) {
             run.trace().of(TraceEvent.Sent.class).forEach(sent -> {
                 if (sent.message() instanceof Response.Busy busy) {
@@ -67,7 +69,31 @@ final class Sampling {
         }
     }
 
-    /** The verdicts and measures of the history alone. */
+    private Judged withDurability(Judged judged) {
+        List<Judged.Finding> findings = new ArrayList<>(judged.findings());
+        findings.add(new Judged.Finding(
+                Checkers.DURABILITY.name(), Checkers.DURABILITY.promise(), durability.verdict()));
+        return new Judged(
+                judged.variant(),
+                judged.run(),
+                judged.dossier(),
+                findings,
+                replaced(judged, new LostWrites(), durability.lostWrites()),
+                List.of(),
+                null,
+                judged.odds());
+    }
+
+    private static List<Judged.Measured> replaced(Judged judged, Measure measure, double value) {
+        return judged.measures().stream()
+                .map(one -> one.measure().equals(measure.name())
+                        ? new Judged.Measured(
+                                measure.name(), measure.summary(), measure.unit(), value)
+                        : one)
+                .toList();
+    }
+
+    /** The verdicts and measures of the history, with the writes that the servers lost. */
     Judged seen() {
         return seen;
     }
@@ -104,23 +130,18 @@ final class Sampling {
                 .toList();
     }
 
-    /** Adds what only the servers and the single attempts show. */
+    /** Adds what only the single attempts show. A comparison has no word for untested, so it omits such a durability. */
     private Judged known() {
-        List<Judged.Finding> findings = new ArrayList<>(seen.findings());
-        Map<String, Double> counted = new TreeMap<>();
-        if (!Double.isNaN(lostWrites)) {
-            Verdict.Status status = lostWrites > 0 ? Verdict.Status.INVALID : Verdict.Status.VALID;
-            findings.add(new Judged.Finding(
-                    Checkers.DURABILITY.name(),
-                    Checkers.DURABILITY.promise(),
-                    new Verdict(status, "", List.of(), true)));
-            counted.put(new LostWrites().name(), lostWrites);
-        }
-        counted.put(new Aborts().name(), abortedAttempts());
-        List<Judged.Measured> measures = seen.measures().stream()
-                .map(one -> one.with(counted.getOrDefault(one.measure(), one.value())))
+        List<Judged.Finding> findings = seen.findings().stream()
+                .filter(one ->
+                        one.verdict().tested() || !one.checker().equals(Checkers.DURABILITY.name()))
                 .toList();
-        return new Judged(seen.variant(), seen.run(), findings, measures, List.of());
+        return new Judged(
+                seen.variant(),
+                seen.run(),
+                findings,
+                replaced(seen, new Aborts(), abortedAttempts()),
+                List.of());
     }
 
     /** A script in lockstep has outcomes, but no times worth comparing. */
@@ -180,7 +201,7 @@ final class Sampling {
             numbers.put(Quantity.FAILOVER, failoverMillis());
             numbers.put(Quantity.WRITE_PAUSE, writePauseMillis());
         }
-        numbers.put(Quantity.LOST_WRITES, lostWrites);
+        numbers.put(Quantity.LOST_WRITES, durability.lostWrites());
         numbers.put(Quantity.STALE_SHARE, stalePercent(Staleness.of(seen.dossier())));
         numbers.put(
                 Quantity.ABORTED_SHARE,

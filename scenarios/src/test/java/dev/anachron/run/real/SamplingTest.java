@@ -6,6 +6,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.Observer;
+import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.engine.SteppedRun;
 import dev.anachron.load.InvalidScenarioException;
@@ -17,7 +18,9 @@ import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.TraceStore;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SamplingTest {
@@ -47,14 +50,18 @@ class SamplingTest {
     @Test
     void aRunIsMeasuredByItsClientsAndRoles() throws Exception {
         Scenario.Variant variant = variant(DETHRONED);
-        Sampling sampling =
-                new Sampling("s", variant.setup(), Simulation.run(variant.setup(), 1), 3);
+        Run run = Simulation.run(variant.setup(), 1);
+        Sampling sampling = new Sampling(
+                "s", variant.setup(), run, Optional.of(List.of(run.history().operation(0))));
+        assertThat(sampling.seen().verdict("durability").reason())
+                .startsWith("w write x=1 was acknowledged")
+                .endsWith("the last leader does not have it.");
 
         Map<Quantity, Double> numbers = sampling.sample(false).numbers();
 
         assertThat(numbers)
                 .containsEntry(Quantity.STALE_SHARE, 50.0)
-                .containsEntry(Quantity.LOST_WRITES, 3.0);
+                .containsEntry(Quantity.LOST_WRITES, 1.0);
         assertThat(numbers.get(Quantity.FAILOVER)).isBetween(900.0, 2000.0);
         assertThat(numbers.get(Quantity.WRITE_PAUSE)).isBetween(4000.0, 4200.0);
         assertThat(sampling.compare(variant.expectations()))
@@ -66,12 +73,37 @@ class SamplingTest {
     void aRunWithoutAnAnswerDecidesNothing() throws Exception {
         Scenario.Variant variant =
                 variant(DETHRONED.replace("timeout: n1", "crash: [leader, all]"));
-        Sampling sampling =
-                new Sampling("s", variant.setup(), Simulation.run(variant.setup(), 1), 0);
+        Sampling sampling = new Sampling(
+                "s", variant.setup(), Simulation.run(variant.setup(), 1), Optional.of(List.of()));
 
         assertThat(sampling.sample(false).verdicts().values()).containsOnly(Verdict.Status.UNKNOWN);
         assertThat(sampling.sample(false).faultMissed()).isTrue();
         assertThat(sampling.compare(variant.expectations())).isEmpty();
+    }
+
+    @Test
+    void durabilityIsUntestedWithoutAWrite() throws Exception {
+        Scenario.Variant variant = variant(DETHRONED.replaceAll("write: \\{ x: . }", "read: x"));
+        Sampling sampling = new Sampling(
+                "s", variant.setup(), Simulation.run(variant.setup(), 1), Optional.of(List.of()));
+
+        assertThat(sampling.seen().verdict("durability").tested()).isFalse();
+        assertThat(sampling.sample(false).verdicts()).doesNotContainKey("durability");
+    }
+
+    @Test
+    void readsProveALossThatTheLastLeaderDenies() throws Exception {
+        Scenario.Variant variant = variant("""
+        duration: 5s
+        cluster: { protocol: raft, nodes: 1, disk: { sync: 1h } }
+        clients: [{ name: c }]
+        script: [{ at: 1s, client: c, write: { x: 1 } }, { at: 4s, client: c, read: x }]
+        faults: [{ at: 2s, for: 100ms, power-cut: n1 }]
+        """);
+
+        assertThat(RealDurability.of(Simulation.run(variant.setup(), 1), Optional.of(List.of()))
+                        .lostWrites())
+                .isEqualTo(1);
     }
 
     @Test

@@ -217,7 +217,8 @@ public final class Durability implements Checker {
         return binding;
     }
 
-    private static boolean isBinding(Operation operation) {
+    /** Whether an operation is an acknowledged change. */
+    public static boolean isBinding(Operation operation) {
         if (operation.value() instanceof Value.Actions) {
             return !TransactionRemains.writes(operation).isEmpty();
         }
