@@ -49,7 +49,9 @@ record Answers(Status status, long reads, long staleReads, long oldestNanos, boo
                 .toList();
         return new Answers(
                 Findings.status(judged, LINEARIZABLE).orElse(Status.UNKNOWN),
-                judged.run().history().reads().count(),
+                Math.max(
+                        judged.run().history().reads().count(),
+                        Staleness.of(judged.dossier()).size()),
                 Double.isNaN(measured) ? stale.size() : (long) measured,
                 stale.stream().mapToLong(ReadStaleness::staleNanos).max().orElse(0),
                 stale.isEmpty() && Focus.of(judged).filter(Focus::inverted).isPresent());

@@ -313,7 +313,7 @@ public record VariantView(
     private static List<String> story(Judged judged) {
         Run run = judged.run();
         History history = run.history();
-        // Reads within transactions are not counted alone: the isolation levels judge them.
+
         boolean transactions = history.operations().stream()
                 .anyMatch(operation -> operation.command() instanceof Command.Transaction);
         List<String> story = new ArrayList<>();
@@ -328,7 +328,9 @@ public record VariantView(
         if (!placement.isEmpty()) {
             story.add("Shard " + placement + ".");
         }
-        if (!transactions && Staleness.isKnown(judged.dossier())) {
+        if (transactions
+                ? Findings.number(judged, "stale-reads") > 0
+                : Staleness.isKnown(judged.dossier())) {
             story.add(reads(Answers.of(judged)));
         }
         WriteOutage.longest(judged.dossier())

@@ -103,6 +103,25 @@ public record StoredResult(
                 MadeBy.jars(node));
     }
 
+    /** By measure, the availability and the stale reads that every result states; NaN if they were unknown. */
+    public SortedMap<String, Double> figures(Variant variant) throws DamagedResultException {
+        SortedMap<String, Double> figures = new TreeMap<>();
+        Path file = folder.resolve(ResultFiles.RESULT);
+        if (Files.isRegularFile(file)) {
+            JsonNode node = parse(file).path("variants").path(variants.indexOf(variant));
+            figures.put("availability", figure(node.path("availability")));
+            figures.put("stale-reads", figure(node.path("stalenessMillis").path("staleReads")));
+            if (node.path("stalenessMillis").path("max").isNumber()) {
+                figures.put("staleness.max", figure(node.path("stalenessMillis").path("max")));
+            }
+        }
+        return figures;
+    }
+
+    private static double figure(JsonNode node) {
+        return node.isNumber() ? node.doubleValue() : Double.NaN;
+    }
+
     /** The text of the scenario. */
     public String scenarioText() throws DamagedResultException {
         return text(scenarioFile());

@@ -54,7 +54,7 @@ final class ReplayCommand implements Callable<Integer> {
             // Judging takes longer than hashing, so it is done only if something may have changed.
             if (otherVersion || !one.same()) {
                 Regression.Compared closer = Regression.of(stored, one.variant());
-                if (!closer.same()) {
+                if (!closer.same() || !closer.numbers().isEmpty()) {
                     new TestText(terminal).explain(closer);
                 }
             }

@@ -65,9 +65,8 @@ final class TestText {
     private void details(Compared one) {
         one.parting().ifPresent(new Partings(terminal, "then", "now")::print);
         one.corrections().forEach(correction -> line("    " + correction));
-        for (Changed changed : one.verdicts()) {
-            line("    " + sentence(changed));
-        }
+        one.verdicts().forEach(changed -> line("    " + sentence(changed)));
+        one.numbers().forEach(changed -> line("    " + sentence(changed)));
     }
 
     private static String run(Compared one) {

@@ -77,9 +77,8 @@ final class Transcript {
         verdicts(judged, Status.VALID);
         if (IsolationChecker.judges(judged.run().history())) {
             field("cost", cost(judged));
-        } else {
-            field("stale reads", staleReads(judged.measure("stale-reads")));
         }
+        field("stale reads", staleReads(judged.measure("stale-reads")));
         sides(judged);
         warnings(judged).forEach(this::field);
         freshReads(judged);

@@ -54,7 +54,7 @@ public final class ClientJudgement {
     /** The meanings that differ from those in a run with a trace. */
     private static final Map<String, String> SUMMARIES = Map.of(
             "aborts", "How many transactions failed.",
-            "lost-writes", "How many acknowledged additions the final reads lack.",
+            "lost-writes", "How many acknowledged writes the final reads lack.",
             "stale-reads",
                     "How many reads missed a change that had been acknowledged before they began.",
             "unavailable-for",

@@ -1,5 +1,6 @@
 package dev.anachron.run;
 
+import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -88,10 +89,29 @@ public final class FileReport {
                 call.invokedNanos(),
                 call.returnedNanos(),
                 all.outcome(one),
-                Value.NIL,
+                new Value.Actions(IntStream.range(all.first(one), all.end(one))
+                        .filter(step -> all.value(step) != Transactions.UNKNOWN)
+                        .mapToObj(step -> action(all, step))
+                        .toList()),
                 Version.NONE,
                 Version.NONE,
                 call.node());
+    }
+
+    /** Measures only compare values, so their numbers are enough. */
+    private static Action action(Transactions all, int step) {
+        int number = all.value(step);
+        Value value = all.kind(step) == Transactions.Kind.READ_LIST
+                ? new Value.Listing(IntStream.range(number, number + all.length(step))
+                        .mapToObj(place -> Value.of(all.element(place)))
+                        .toList())
+                : number == Transactions.NOTHING ? Value.NIL : Value.of(number);
+        Action.Kind kind = switch (all.kind(step)) {
+            case WRITE -> Action.Kind.WRITE;
+            case APPEND -> Action.Kind.APPEND;
+            case READ, READ_LIST, READ_BY_CONDITION -> Action.Kind.READ;
+        };
+        return new Action(kind, all.keys().text(all.key(step)), value, 0, "unknown");
     }
 
     private static String words(ReadTransactions read, Operation one) {

@@ -10,6 +10,7 @@ import dev.anachron.spi.Response;
 import dev.anachron.spi.SessionMessage.Connect;
 import dev.anachron.spi.SessionMessage.Connected;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Storm;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Sent;
@@ -33,6 +34,7 @@ final class Corrections {
      */
     static List<String> of(Run now, Optional<TraceDivergence> parting) {
         return Stream.of(
+                        storms(now),
                         restarts(now, parting),
                         duplicates(now, parting),
                         redirects(now, parting),
@@ -41,6 +43,14 @@ final class Corrections {
                         secondNodes(now, parting))
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    private static List<String> storms(Run now) {
+        Storm storm = now.trace().aftermath().storm();
+        return storm != null && storm.stoppedRun()
+                ? List.of(
+                        "a storm of messages or timers now stops its run; in earlier releases it went on")
+                : List.of();
     }
 
     private static List<String> duplicates(Run now, Optional<TraceDivergence> parting) {

@@ -32,20 +32,22 @@ public final class Regression {
      * @param parting the first different event; also empty if only draws differ
      * @param verdicts the changed verdicts
      * @param corrections the corrections of Anachron that changed the run, a sentence for each
+     * @param numbers the measures that differ although the run is the same; they do not fail a kept test
      */
     public record Compared(
             String variant,
             boolean run,
             Optional<TraceDivergence> parting,
             List<Changed> verdicts,
-            List<String> corrections) {
+            List<String> corrections,
+            List<Changed> numbers) {
         public boolean same() {
             return run && verdicts.isEmpty();
         }
     }
 
     /**
-     * A changed verdict.
+     * A changed verdict or number.
      *
      * @param then the earlier one, as in {@code result.json}
      * @param now the new one; {@code not asked} if there is no such checker any more
@@ -95,13 +97,14 @@ public final class Regression {
             List<Compared> compared = new ArrayList<>();
             for (Judged now : Judgement.check(runs)) {
                 String name = now.variant().name();
-                compared.add(compare(events, stored.variant(name), now));
+                compared.add(compare(events, stored, stored.variant(name), now));
             }
             return compared;
         }
     }
 
-    private static Compared compare(StoredEvents events, StoredResult.Variant variant, Judged now)
+    private static Compared compare(
+            StoredEvents events, StoredResult stored, StoredResult.Variant variant, Judged now)
             throws DamagedResultException {
         boolean same = now.run().trace().hash().equals(variant.traceHash());
         Optional<TraceDivergence> parting = same
@@ -112,12 +115,15 @@ public final class Regression {
                 same,
                 parting,
                 changed(variant, now.verdicts()),
-                same ? List.of() : corrections(now, parting));
+                same ? List.of() : corrections(now, parting),
+                same ? MeasureCorrections.of(stored, variant, now) : List.of());
     }
 
     private static List<String> corrections(Judged now, Optional<TraceDivergence> parting) {
         List<String> all = new ArrayList<>(Corrections.of(now.run(), parting));
         all.addAll(SystemCorrections.of(now.variant().setup()));
+        all.addAll(SystemCorrections.afterFaults(
+                now.variant().setup(), now.dossier().timeline(), parting));
         return all;
     }
 

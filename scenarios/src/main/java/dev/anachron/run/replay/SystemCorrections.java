@@ -1,11 +1,15 @@
 package dev.anachron.run.replay;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Settings;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the corrections of protocols that followed from comparisons with real systems. */
 final class SystemCorrections {
@@ -45,6 +49,27 @@ final class SystemCorrections {
                     "a shard now replicates a commit during its commit wait, and a single shard waits too; in earlier releases several shards waited first, and a single one not at all");
         }
         return sentences;
+    }
+
+    /** The corrections that can show only after a fault. */
+    static List<String> afterFaults(
+            Setup setup, ClusterTimeline timeline, Optional<TraceDivergence> parting) {
+        long atNanos = parting.map(TraceDivergence::atNanos).orElse(SimTime.NEVER);
+        Setup.Cluster cluster = setup.cluster();
+        boolean restarted = timeline.stops().stream()
+                .anyMatch(stop ->
+                        stop.endedBy(ProcessChanged.Change.RESTARTED) && stop.toNanos() <= atNanos);
+        if (cluster.protocol().name().equals("primary-backup") && restarted) {
+            return List.of(
+                    "a backup now notices that its primary has restarted without some entries ('backup-ahead'); in earlier releases it kept them and missed the new ones");
+        }
+        return cluster.protocol().name().equals("zab")
+                        && cluster.protocol().keepsSessions(cluster.settings())
+                        && timeline.faults().stream()
+                                .anyMatch(fault -> fault.fromNanos() <= atNanos)
+                ? List.of(
+                        "a follower that returns no longer renews the sessions that it already knew; in earlier releases they lasted longer")
+                : List.of();
     }
 
     /** The only shard of a cluster without 'shards' has no name. */
