@@ -347,9 +347,13 @@ public final class IsolationJudge {
         boolean related = ordering == null
                 ? Objects.requireNonNull(search).related()
                 : ordering.graph().dataEdges() > 0;
-        return !related
-                ? Verdict.untested(
-                        "No transaction read, missed or overwrote anything of another one.")
-                : Verdict.valid("There is no forbidden cycle.");
+        if (related) {
+            return Verdict.valid("There is no forbidden cycle.");
+        }
+        return Objects.requireNonNull(reads).afterOwnWrite()
+                        && Phenomenon.INTERNAL.violates(level.name())
+                ? Verdict.valid("Every transaction read its own writes.")
+                : Verdict.untested(
+                        "No transaction read, missed or overwrote anything of another one.");
     }
 }

@@ -36,4 +36,10 @@ enum Phenomenon {
     List<String> breaks() {
         return breaks;
     }
+
+    /** Whether a level forbids it, by itself or by a weaker one. */
+    boolean violates(String level) {
+        return breaks.contains(level)
+                || breaks.stream().anyMatch(Isolation.MAP.implied(level)::contains);
+    }
 }

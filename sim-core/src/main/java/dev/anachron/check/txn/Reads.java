@@ -30,6 +30,8 @@ final class Reads {
     /** By version that was read, the transaction that wrote the next one; first the initial versions by key. */
     private final int[] updates;
 
+    private boolean afterOwnWrite;
+
     Reads(Transactions on, Writers writers, Versions versions, Anomalies anomalies) {
         this.on = on;
         this.writers = writers;
@@ -56,6 +58,11 @@ final class Reads {
     /** The operation that wrote the version of a read; or {@link #INITIAL} or {@link #NONE}. */
     int saw(int read) {
         return saw[read];
+    }
+
+    /** Whether some transaction read an object that it had written, so that it could have missed this. */
+    boolean afterOwnWrite() {
+        return afterOwnWrite;
     }
 
     private boolean own(int operation, int transaction) {
@@ -109,6 +116,7 @@ final class Reads {
         while (own != NONE && !on.writes(own)) {
             own = before[own];
         }
+        afterOwnWrite |= own != NONE;
         if (own != NONE && on.value(own) == value) {
             return;
         }
@@ -130,6 +138,7 @@ final class Reads {
         int end = length;
         for (int own = before[i]; own != NONE; own = before[own]) {
             if (on.kind(own) == Kind.APPEND) {
+                afterOwnWrite = true;
                 if (end == 0 || on.element(on.value(i) + end - 1) != on.value(own)) {
                     internal(i, own, transaction);
                     end = length;
