@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is certain about an answer that does not tell all changes that it saw. Each client's changes
- * of one object are in order.
+ * What is certain about an answer that does not tell all changes that it saw. Only under monotonic
+ * writes does it include a client's earlier changes with a later one.
  *
  * <ul>
  *   <li>A value or an item that only one client left proves the first change that left it.
@@ -31,6 +32,7 @@ final class AmbiguousAnswers {
     private final Dependencies on;
     private final Writers writers;
     private final Kind[] kinds;
+    private final boolean prefixes;
 
     /** By object and value or item, the changes that left it. */
     private final Map<List<Object>, List<Integer>> leaving = new LinkedHashMap<>();
@@ -45,6 +47,9 @@ final class AmbiguousAnswers {
 
     private final long[] totals;
 
+    /** By slot, the greatest common divisor of its additions. */
+    private final long[] units;
+
     /** By change, its slot. */
     private final int[] slots;
 
@@ -58,13 +63,15 @@ final class AmbiguousAnswers {
     }
 
     /** Examines dependencies that include all changes of unknown outcome. */
-    AmbiguousAnswers(Dependencies whole) {
+    AmbiguousAnswers(Dependencies whole, Propagation.Rule rule) {
+        this.prefixes = rule == Propagation.Rule.EARLIER_CHANGES;
         this.on = whole;
         this.writers = whole.writers();
         this.kinds = new Kind[whole.objects()];
         this.dequeued = new boolean[whole.objects()];
         this.sums = new long[whole.size()];
         this.totals = new long[whole.objects()];
+        this.units = new long[writers.slots()];
         this.slots = new int[whole.size()];
         Arrays.fill(kinds, Kind.OTHER);
         for (int object = 0; object < kinds.length; object++) {
@@ -91,11 +98,16 @@ final class AmbiguousAnswers {
                 removed.add(List.of(object, remove.item()));
             } else if (operation.command() instanceof Command.Add add) {
                 sum += add.delta();
+                units[slot] = divisor(units[slot], add.delta());
             }
             dequeued[object] |= operation.command() instanceof Command.Dequeue;
             sums[change] = sum;
         }
         totals[object] += sum;
+    }
+
+    private static long divisor(long one, long other) {
+        return other == 0 ? one : divisor(other, one % other);
     }
 
     private static Kind kind(Operation change) {
@@ -187,6 +199,10 @@ final class AmbiguousAnswers {
     /** What a read lacks of the changes that are due; null if it may include them all. */
     @Nullable
     Lack lack(int read, int[] due) {
+        if (on.operation(read).value() instanceof Value.Siblings
+                && kinds[on.object(read)] != Kind.REGISTER) {
+            return null; // each sibling may have another part
+        }
         return switch (kinds[on.object(read)]) {
             case REGISTER -> overwritten(read, due);
             case COUNTER -> tooSmall(read, due);
@@ -223,11 +239,39 @@ final class AmbiguousAnswers {
         long returned = on.operation(read).value() instanceof Value.Int sum ? sum.number() : 0;
         long least = 0;
         for (int at = 0; at < due.length; at++) {
-            least += sums[due[at]];
+            least += proven(due[at]);
             if (least > returned) {
                 int[] lacking = Arrays.copyOf(due, at + 1);
                 return new Lack(
                         lacking, Arrays.stream(lacking).flatMap(this::upTo).toArray());
+            }
+        }
+        return null;
+    }
+
+    /** A sum that proves an addition has more of its chain than the earlier ones give. */
+    private long proven(int addition) {
+        return prefixes
+                ? sums[addition]
+                : sums[addition]
+                        - GrowingCounter.delta(on.operation(addition))
+                        + units[slots[addition]];
+    }
+
+    /**
+     * What a sum lacks if it is less than one that made an addition due; otherwise null.
+     *
+     * @param through by change, the read that made it due
+     */
+    @Nullable
+    Lack lessThanRead(int read, int[] due, IntUnaryOperator through) {
+        for (int change : kinds[on.object(read)] == Kind.COUNTER ? due : NOTHING) {
+            int earlier = through.applyAsInt(change);
+            if (earlier >= 0
+                    && !(on.operation(read).value() instanceof Value.Siblings)
+                    && GrowingCounter.sum(on.operation(earlier))
+                            > GrowingCounter.sum(on.operation(read))) {
+                return new Lack(new int[] {change}, new int[] {earlier});
             }
         }
         return null;
@@ -244,7 +288,7 @@ final class AmbiguousAnswers {
         int object = on.object(read);
         Set<Value> there = new LinkedHashSet<>(found(read));
         for (int last : due) {
-            for (int change : upTo(last).toArray()) {
+            for (int change : prefixes ? upTo(last).toArray() : new int[] {last}) {
                 work++;
                 Command command = on.operation(change).command();
                 Value item = item(command);

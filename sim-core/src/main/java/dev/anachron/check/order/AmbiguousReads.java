@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +25,6 @@ public final class AmbiguousReads {
 
     /** Longer histories are not searched. */
     private static final int OPERATIONS = 20_000;
-
-    /**
-     * Longer histories of a counter are judged by their sums alone, because a search does not help
-     * there.
-     */
-    private static final int SEARCHED_COUNTER = 100;
 
     private AmbiguousReads() {}
 
@@ -56,88 +51,20 @@ public final class AmbiguousReads {
             @Nullable String doubt,
             Function<Dependencies, List<Serialization>> goals,
             long steps) {
+        return settleBy(
+                on, first, doubt, () -> new Serializations(steps).all(goals.apply(on.whole())));
+    }
+
+    /** Tries to settle an open verdict by a search, if the history allows one. */
+    static Verdict settleBy(
+            Dependencies on, Verdict first, @Nullable String doubt, Supplier<Verdict> search) {
         boolean open = first.status() == Status.UNKNOWN
                 && doubt != null
                 && !on.knowledge().byStore()
                 && on.knowledge().severalValues() < 0
                 && on.size() <= OPERATIONS;
-        return open ? searchAll(first, goals.apply(on.whole()), steps) : first;
-    }
-
-    /**
-     * All serializations together may take twice the steps of one. Most histories that need more
-     * stay open anyway.
-     */
-    private static Verdict searchAll(Verdict first, List<Serialization> goals, long steps) {
-        boolean every = true;
-        long left = 2 * steps;
-        for (Serialization goal : goals) {
-            GrowingCounter counter = GrowingCounter.of(goal);
-            Verdict refuted = counter == null ? PossibleSums.exceeded(goal) : counter.refuted();
-            if (refuted != null) {
-                return refuted;
-            }
-            if (counter != null && counter.fits()) {
-                continue;
-            } else if (counter != null && on(goal).size() > SEARCHED_COUNTER) {
-                every = false;
-                continue;
-            }
-            UniqueItems carts = counter == null ? UniqueItems.of(goal) : null;
-            refuted = carts == null ? null : carts.refuted();
-            if (refuted != null) {
-                return refuted;
-            }
-            if (carts != null && carts.fits()) {
-                continue;
-            }
-            SerializationSearch search = new SerializationSearch(goal, false);
-            SerializationSearch.Outcome outcome = search.run(Math.min(steps, left));
-            left -= search.steps();
-            if (outcome != SerializationSearch.Outcome.FITS && hasUnknownSwaps(goal)) {
-                search = new SerializationSearch(goal, true);
-                boolean none =
-                        search.run(Math.min(steps, left)) == SerializationSearch.Outcome.NONE;
-                outcome =
-                        none ? SerializationSearch.Outcome.NONE : SerializationSearch.Outcome.OPEN;
-                left -= search.steps();
-            }
-            if (outcome == SerializationSearch.Outcome.NONE) {
-                return none(goal, search.steps());
-            }
-            every &= outcome == SerializationSearch.Outcome.FITS;
-            if (left <= 0) {
-                return first;
-            }
-        }
-        return every ? Verdict.valid("Some order of the changes explains the answers.") : first;
-    }
-
-    private static Dependencies on(Serialization goal) {
-        return goal.order().dependencies();
-    }
-
-    private static boolean hasUnknownSwaps(Serialization goal) {
-        Dependencies on = goal.order().dependencies();
-        for (int i = 0; i < on.size(); i++) {
-            if (!on.operation(i).ok() && on.operation(i).command().conditional()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static Verdict none(Serialization goal, long steps) {
-        Dependencies on = goal.order().dependencies();
-        IntList named = new IntList();
-        for (int i = 0; i < on.size(); i++) {
-            if (goal.has(i)) {
-                named.add(i);
-            }
-        }
-        return Verdict.invalid(
-                "No order of the changes explains the answers (" + steps + " steps tried).",
-                Witness.evidence(on, named.toArray()));
+        Verdict found = open ? search.get() : first;
+        return found.status() == Status.UNKNOWN ? first : found;
     }
 
     /**

@@ -163,7 +163,7 @@ final class Answers {
     /**
      * What a read lacks; null if it may include everything.
      *
-     * @param due the changes of its object that it must include, at most one of each chain
+     * @param due the changes of its object that it must include
      */
     @Nullable
     Lack lack(int read, int[] due) {

@@ -87,6 +87,7 @@ public final class Dependencies {
     private @Nullable Dependencies whole;
     private @Nullable Dependencies byAnswers;
     private @Nullable Boolean gives;
+    private @Nullable Verdict byWriters;
     private @Nullable List<Dependencies> choices;
 
     /**
@@ -217,7 +218,7 @@ public final class Dependencies {
 
     /**
      * The verdict by a run's versions, unless the answers alone show a breach: a version does not tell that a set has lost
-     * an item.
+     * an item. So versions that do not give the answers prove nothing, either.
      */
     public Verdict byVersionsAndAnswers(Function<Dependencies, Verdict> judge) {
         Verdict first = judge.apply(this);
@@ -225,7 +226,11 @@ public final class Dependencies {
             return first;
         }
         Verdict answered = judge.apply(byAnswers());
-        return answered.status() == Status.INVALID ? answered : first;
+        boolean unproven = first.status() == Status.VALID
+                && answered.status() == Status.UNKNOWN
+                && sumsByStore()
+                && !storeGivesSums();
+        return unproven || SessionSearch.contests(answered) ? answered : first;
     }
 
     /** Whether the answers may show a breach that the versions of a run do not show. */
@@ -274,6 +279,15 @@ public final class Dependencies {
                     : List.of(new DependenciesBuilder(history).choosing(seen).build());
         }
         return choices;
+    }
+
+    /** Whether each session has a view in the order of all writers. Two guarantees share this search. */
+    Verdict byWriters() {
+        if (byWriters == null) {
+            byWriters =
+                    new Serializations(AmbiguousReads.STEPS).all(Serialization.ofWrites(whole()));
+        }
+        return byWriters;
     }
 
     /** The whole history, including the operations that are left out here. */

@@ -225,8 +225,12 @@ final class DependenciesBuilder {
         return underWay >= 0 ? underWay : source[read];
     }
 
+    /** Siblings are no single list or set, so they tell only if one of them was never written. */
     private boolean tells(int read) {
-        return byObject.get(object.get(read)).elements() != null;
+        Elements elements = byObject.get(object.get(read)).elements();
+        return elements != null
+                && !(kept.get(read).value() instanceof Value.Siblings siblings
+                        && siblings.values().stream().allMatch(one -> elements.shown(one) != null));
     }
 
     private int contents(int read) {
@@ -289,6 +293,7 @@ final class DependenciesBuilder {
                 return before;
             }
         }
+        opaque |= !byStore && !changes.register();
         if (value instanceof Value.Siblings) {
             severalValues = severalValues < 0 ? operation.id() : severalValues;
             return unknown(
@@ -296,7 +301,7 @@ final class DependenciesBuilder {
                     operation.text()
                             + ": this promise only covers objects with one value at a time.");
         }
-        opaque |= !byStore && !changes.register();
+
         return unknown(
                 operation,
                 changes.register()

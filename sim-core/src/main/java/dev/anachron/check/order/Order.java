@@ -1,6 +1,7 @@
 package dev.anachron.check.order;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -175,8 +176,13 @@ public final class Order {
      * objects.
      */
     public Order withObjects() {
+        return withObjects(object -> true);
+    }
+
+    /** Adds the order in which each client changed each of some objects. */
+    public Order withObjects(IntPredicate objects) {
         for (int change = 0; change < on.size(); change++) {
-            if (on.previousChange(change) >= 0) {
+            if (on.previousChange(change) >= 0 && objects.test(on.object(change))) {
                 add(on.previousChange(change), change, OWN);
             }
         }

@@ -69,6 +69,11 @@ final class Predecessors {
         operations.round++;
     }
 
+    /** The read through which a search last reached a change; {@link Dependencies#NONE} for none. */
+    int through(int change) {
+        return through[change];
+    }
+
     /** The number of visits so far. */
     long work() {
         return work;

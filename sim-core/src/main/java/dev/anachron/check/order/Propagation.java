@@ -1,5 +1,6 @@
 package dev.anachron.check.order;
 
+import dev.anachron.base.Command;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.order.Answers.Lack;
 import dev.anachron.check.order.Cycle.Step;
@@ -34,12 +35,12 @@ public final class Propagation {
     private static final int STEPS_PER_EDGE = 16;
 
     private final Dependencies on;
-    private final Writers writers;
+
     private final @Nullable AmbiguousAnswers ambiguous;
     private final Answers answers;
     private final Predecessors predecessors;
 
-    /** By change, its slot. */
+    /** By change, its slot, which it shares with the changes that it makes superfluous. */
     private final int[] slots;
 
     /** By slot, the last change that is due in the current session. */
@@ -71,20 +72,25 @@ public final class Propagation {
      */
     public record Result(@Nullable Verdict verdict, boolean tested) {}
 
-    /** A change that is due because {@code witness} saw its successor {@code seen}. */
-    private record Due(int change, int seen, int witness) {}
+    /** A change that is due because {@code witness} saw its successor {@code seen}, perhaps {@code through} a read. */
+    private record Due(int change, int seen, int witness, int through) {}
 
     private Propagation(Dependencies on, Rule rule, @Nullable AmbiguousAnswers ambiguous) {
         this.on = on;
-        this.writers = on.writers();
+        Writers writers = on.writers();
         this.ambiguous = ambiguous;
         this.answers = new Answers(on, ambiguous);
         this.predecessors = new Predecessors(on, rule, answers);
         this.slots = new int[on.size()];
-        this.due = new Due[writers.slots()];
+        this.due = new Due[writers.slots() + on.size()];
         for (int slot = 0; slot < writers.slots(); slot++) {
             for (int change : writers.changes(slot)) {
-                slots[change] = slot;
+                // Only monotonic writes lets a client's later item stand for its earlier ones.
+                boolean alone = rule == Rule.READ_CHANGES
+                        && !on.knowledge().byStore()
+                        && !on.isRegister(on.object(change))
+                        && !(on.operation(change).command() instanceof Command.Add);
+                slots[change] = alone ? writers.slots() + change : slot;
             }
         }
     }
@@ -104,7 +110,7 @@ public final class Propagation {
         verdict = verdict == null ? certain.circular(demanded) : verdict;
         if (verdict == null && !on.knowledge().byStore() && on.knowledge().ofSources() != null) {
             Dependencies whole = on.whole();
-            verdict = new Propagation(whole, rule, new AmbiguousAnswers(whole)).lacking();
+            verdict = new Propagation(whole, rule, new AmbiguousAnswers(whole, rule)).lacking();
         }
         return new Result(verdict, certain.tested);
     }
@@ -168,7 +174,7 @@ public final class Propagation {
             dueSlots.computeIfAbsent(on.object(change), unused -> new IntList()).add(slots[change]);
         }
         if (before == null || before.change() < change) {
-            due[slots[change]] = new Due(change, seen, witness);
+            due[slots[change]] = new Due(change, seen, witness, predecessors.through(change));
         }
     }
 
@@ -186,6 +192,10 @@ public final class Propagation {
         Arrays.setAll(changes, at -> dueIn(some.get(at)).change());
         work += changes.length;
         Lack lack = answers.lack(read, changes);
+        if (lack == null && ambiguous != null) {
+            lack = ambiguous.lessThanRead(
+                    read, changes, change -> dueIn(slots[change]).through());
+        }
         if (lack != null) {
             List<List<Step>> ways = Arrays.stream(lack.changes)
                     .mapToObj(change -> way(dueIn(slots[change]), read))
@@ -233,8 +243,10 @@ public final class Propagation {
                 until++;
             }
             Order order = with(demanded, from, until);
-            ReadsOfGrowingObjects.between(
-                    order, writers, ReadsOfGrowingObjects.reads(on, on.chains()[session]));
+            int[] showing = ReadsOfGrowingObjects.reads(on, on.chains()[session]);
+            if (showing.length > 0) {
+                order = order.with(ReadsOfGrowingObjects.listed(on, showing));
+            }
             if (order.sorted() == null) {
                 return witness(order, demanded.edges(), from, until);
             }

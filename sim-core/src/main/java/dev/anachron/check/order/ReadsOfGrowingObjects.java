@@ -134,6 +134,13 @@ public final class ReadsOfGrowingObjects {
         }
     }
 
+    /** The order of changes that lists and texts show; empty if they contradict each other. */
+    static Order listed(Dependencies on, int[] reads) {
+        Order order = Order.empty(on);
+        new ReadsOfGrowingObjects(order, on.writers()).inOrder(reads);
+        return order.sorted() == null ? Order.empty(on) : order;
+    }
+
     private int begin(int read) {
         return writers.begin(on.object(read));
     }

@@ -14,11 +14,13 @@ public final class Serialization {
     private final Order order;
     private final BitSet members;
     private final BitSet judged;
+    private final Growth growth;
 
-    private Serialization(Order order, BitSet members, BitSet judged) {
+    private Serialization(Order order, BitSet members, BitSet judged, Growth growth) {
         this.order = order;
         this.members = members;
         this.judged = judged;
+        this.growth = growth;
     }
 
     /** The partial order to respect. */
@@ -36,7 +38,17 @@ public final class Serialization {
         return judged.get(operation);
     }
 
+    /** How its only object grows; {@link Growth#NONE} if it may have several. */
+    Growth growth() {
+        return growth;
+    }
+
     private static Serialization of(Order order, IntPredicate members, IntPredicate judged) {
+        return of(order, members, judged, Growth.NONE);
+    }
+
+    private static Serialization of(
+            Order order, IntPredicate members, IntPredicate judged, Growth growth) {
         int size = order.dependencies().size();
         BitSet in = new BitSet(size);
         BitSet asked = new BitSet(size);
@@ -44,7 +56,7 @@ public final class Serialization {
             in.set(i, members.test(i));
             asked.set(i, in.get(i) && judged.test(i));
         }
-        return new Serialization(order, in, asked);
+        return new Serialization(order, in, asked, growth);
     }
 
     /** For sequential consistency: all operations, each session in order. */
@@ -80,7 +92,7 @@ public final class Serialization {
     }
 
     /**
-     * Needed for monotonic writes: one serialization per session, of all changes, each session's in order,
+     * For monotonic writes: one serialization per session, of all changes, each session's in order,
      * and of the session's reads at any place that fits.
      */
     public static List<Serialization> ofWrites(Dependencies whole) {
@@ -174,6 +186,14 @@ public final class Serialization {
                 order.add(chain[at], next[object], Order.GIVEN);
             }
         }
+    }
+
+    /** All changes of a single object, and these reads, whose numbers ascend. */
+    static Serialization ofObject(Order order, int[] reads) {
+        Dependencies object = order.dependencies();
+        IntPredicate read = i -> Arrays.binarySearch(reads, i) >= 0;
+        return of(
+                order, i -> object.isChange(i) || read.test(i), read, Growth.of(object.history()));
     }
 
     private static Serialization ofReads(Order order, int session) {

@@ -223,6 +223,10 @@ final class SerializationSearch {
             if (wanted != null && left.get(on.object(i)).getOrDefault(wanted, 0) == 0) {
                 return true;
             }
+            if (goal.judges(i)
+                    && !goal.growth().reaches(held[on.object(i)].value, on.operation(i))) {
+                return true;
+            }
         }
         return false;
     }

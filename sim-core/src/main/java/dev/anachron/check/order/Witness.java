@@ -326,7 +326,7 @@ public final class Witness {
                 .toList();
     }
 
-    private static Evidence evidence(Operation operation) {
+    static Evidence evidence(Operation operation) {
         boolean done = operation.ok() && !operation.isRead();
         return new Evidence(
                 operation.id(),

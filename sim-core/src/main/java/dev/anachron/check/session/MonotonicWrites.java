@@ -4,6 +4,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.AmbiguousReads;
 import dev.anachron.check.order.Dependencies;
+import dev.anachron.check.order.Guarantee;
 import dev.anachron.check.order.HiddenBreaches;
 import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
@@ -11,9 +12,13 @@ import dev.anachron.check.order.Propagation;
 import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.RepeatedChange;
 import dev.anachron.check.order.Serialization;
+import dev.anachron.check.order.SessionSearch;
+import dev.anachron.check.order.ShownPredecessors;
 import dev.anachron.check.order.Testable;
 import dev.anachron.check.order.Witness;
 import dev.anachron.history.Operation;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Monotonic writes (Terry and others, 1994) demands two things: the changes of a client take effect
@@ -38,15 +43,22 @@ public final class MonotonicWrites implements OrderChecker {
     public Verdict settled(Dependencies on, Verdict first) {
         String doubt = on.knowledge().ofSources();
         if (!HiddenBreaches.possible(on)) {
-            return AmbiguousReads.settle(
-                    on, first, on.knowledge().ofReads(), Serialization::ofWrites);
+            return inEachRead(on, first, on.knowledge().ofReads());
         }
         Verdict enough = AmbiguousReads.settle(on, first, doubt, Serialization::ofWritesAndReads);
         if (enough.status() == Status.VALID) {
             return enough;
         }
-        Verdict needed = AmbiguousReads.settle(on, first, doubt, Serialization::ofWrites);
-        return needed.status() == Status.INVALID ? needed : first;
+        Verdict needed = inEachRead(on, first, doubt);
+        return SessionSearch.contests(needed) ? needed : first;
+    }
+
+    private static Verdict inEachRead(Dependencies on, Verdict first, @Nullable String doubt) {
+        Verdict found = SessionSearch.settle(on, first, doubt, Guarantee.MONOTONIC_WRITES);
+        return Sessions.untestedUnless(
+                first.status() != Status.UNKNOWN || Sessions.changeTwice(on.history()),
+                found,
+                "no client made two changes.");
     }
 
     @Override
@@ -63,7 +75,7 @@ public final class MonotonicWrites implements OrderChecker {
         if (!on.repeats().isEmpty()) {
             return madeAgain(on, on.repeats().get(0));
         }
-        Verdict missing = Orders.missing(order);
+        Verdict missing = ShownPredecessors.missing(order, Propagation.Rule.EARLIER_CHANGES);
         if (missing != null) {
             return missing;
         }

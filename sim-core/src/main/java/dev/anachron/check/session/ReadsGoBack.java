@@ -8,6 +8,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.Effect;
+import dev.anachron.check.order.SessionSearch;
 import dev.anachron.check.order.VersionOrder;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -91,10 +92,10 @@ final class ReadsGoBack {
         if (!found.isEmpty()) {
             return invalid(found);
         }
-        if (byValue.status() == Status.INVALID) {
+        if (SessionSearch.contests(byValue)) {
             return byValue;
         }
-        return tested || byValue.tested()
+        return tested || (byValue.status() == Status.VALID && byValue.tested())
                 ? Verdict.valid(
                         "None of " + reads + " reads went back behind what its client knew.")
                 : Verdict.untested("Nothing to judge: " + untested);

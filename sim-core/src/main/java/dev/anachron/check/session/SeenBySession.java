@@ -2,11 +2,11 @@ package dev.anachron.check.session;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.order.AmbiguousReads;
+import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.Dependencies;
-import dev.anachron.check.order.Order;
+import dev.anachron.check.order.Guarantee;
 import dev.anachron.check.order.Reads;
-import dev.anachron.check.order.Serialization;
+import dev.anachron.check.order.SessionSearch;
 import dev.anachron.check.order.Witness;
 import dev.anachron.check.order.Writers;
 import dev.anachron.history.Operation;
@@ -19,11 +19,6 @@ import org.jspecify.annotations.Nullable;
  * order of each client is certain, and that a client's change is newer than what it had read.
  */
 final class SeenBySession {
-    /**
-     * The steps of each search. The contents of objects show most breaches at once, and a search
-     * finds others only in short histories.
-     */
-    private static final long STEPS = 10_000;
 
     private final Dependencies on;
     private final Writers writers;
@@ -60,48 +55,44 @@ final class SeenBySession {
         Verdict broken(SeenBySession seen, int session);
     }
 
-    /**
-     * A rule for breaches that show in the contents of objects, even if reads do not tell which
-     * changes they saw.
-     */
-    private interface Lost {
-        @Nullable
-        Verdict broken(Dependencies on);
-    }
-
     static Verdict monotonicReads(Dependencies on) {
-        Verdict first = judge(
-                on,
-                SeenBySession::reads,
-                LostSight::ofReads,
-                "no client read the same object twice.");
-        return AmbiguousReads.settle(
-                on, first, on.knowledge().ofReads(), Serialization::ofReads, STEPS);
+        String untested = "no client read the same object twice.";
+        Verdict first = judge(on, SeenBySession::reads, false, untested);
+        return first.status() != Status.UNKNOWN
+                ? first
+                : Sessions.untestedUnless(
+                        Sessions.readTwice(on.history()),
+                        searched(on, first, Guarantee.MONOTONIC_READS),
+                        untested);
     }
 
     static Verdict readYourWrites(Dependencies on) {
-        Verdict first = judge(
-                on,
-                SeenBySession::ownChanges,
-                LostSight::ofOwnChanges,
-                "no client read what it had written.");
-        return AmbiguousReads.settle(
-                on, first, on.knowledge().ofReads(), Serialization::ofOwnChanges, STEPS);
+        String untested = "no client read what it had written.";
+        Verdict first = judge(on, SeenBySession::ownChanges, true, untested);
+        return first.status() != Status.UNKNOWN
+                ? first
+                : Sessions.untestedUnless(
+                        Sessions.readAfterChange(on.history()),
+                        searched(on, first, Guarantee.READ_YOUR_WRITES),
+                        untested);
     }
 
-    private static Verdict judge(Dependencies on, Rule rule, Lost lost, String untested) {
+    private static Verdict searched(Dependencies on, Verdict first, Guarantee guarantee) {
+        return SessionSearch.settle(on, first, on.knowledge().ofReads(), guarantee);
+    }
+
+    private static Verdict judge(Dependencies on, Rule rule, boolean own, String untested) {
         boolean byStore = on.knowledge().byStore();
         Verdict broken = Reads.thinAir(on);
         SeenBySession seen = new SeenBySession(on);
         if (broken == null && !byStore) {
-            broken = lost.broken(on);
+            broken = own ? LostSight.ofOwnChanges(on) : LostSight.ofReads(on);
+            broken = broken == null ? LostAppends.broken(on, own) : broken;
         }
         for (int session = 0; broken == null && session < on.sessions(); session++) {
             broken = rule.broken(seen, session);
         }
-        if (broken == null) {
-            broken = Orders.missing(Order.empty(on).withObjects());
-        }
+
         return broken != null ? broken : seen.kept(untested);
     }
 
@@ -157,10 +148,14 @@ final class SeenBySession {
         return on.place(source) < least[slot] ? because[slot] : Dependencies.NONE;
     }
 
-    private boolean showsAll(int read, int before) {
+    private void mark(int read) {
         for (int change : on.shown(read)) {
             leftBy[change] = read + 1;
         }
+    }
+
+    private boolean showsAll(int read, int before) {
+        mark(read);
         for (int change : on.shown(before)) {
             if (leftBy[change] != read + 1) {
                 return false;
@@ -241,6 +236,9 @@ final class SeenBySession {
      * @param own the last of these changes before the read
      */
     private @Nullable Verdict ownChange(int read, int own, int session) {
+        if (on.shows(read)) {
+            return lacksOwn(read, own);
+        }
         int source = on.source(read);
         if (source > read
                 && on.operation(source).client().equals(on.operation(read).client())) {
@@ -255,11 +253,21 @@ final class SeenBySession {
                 : null;
     }
 
+    private @Nullable Verdict lacksOwn(int read, int last) {
+        mark(read);
+        for (int own = last;
+                own >= 0 && on.chain(own) == on.chain(read);
+                own = on.previousChange(own)) {
+            if (leftBy[own] != read + 1) {
+                return broken(own, read);
+            }
+        }
+        return null;
+    }
+
     private boolean olderThan(int own, int read, int session) {
         int source = on.source(read);
-        if (on.shows(read)) {
-            return !on.saw(read, own);
-        }
+
         return source == Dependencies.INITIAL
                 || (on.chain(source) == session && on.place(source) < on.place(own));
     }

@@ -1,13 +1,17 @@
 package dev.anachron.check.session;
 
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.AmbiguousReads;
 import dev.anachron.check.order.Dependencies;
+import dev.anachron.check.order.Guarantee;
 import dev.anachron.check.order.IntList;
 import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.order.Propagation;
 import dev.anachron.check.order.Reads;
+import dev.anachron.check.order.SessionSearch;
+import dev.anachron.check.order.ShownPredecessors;
 import dev.anachron.check.order.Witness;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * wrong order shows if the order of the store is known; otherwise only a cycle shows one.
  */
 public final class WritesFollowReads implements OrderChecker {
+    private static final String UNTESTED = "no client changed anything after a read.";
+
     private static final class Made {
         private final Dependencies on;
         private final Order order;
@@ -30,7 +36,7 @@ public final class WritesFollowReads implements OrderChecker {
                 follow(chain);
             }
             if (!on.knowledge().byStore()) {
-                order.withObjects();
+                order.withObjects(on::isRegister);
             }
         }
 
@@ -114,7 +120,16 @@ public final class WritesFollowReads implements OrderChecker {
 
     @Override
     public Verdict settled(Dependencies on, Verdict first) {
-        return AmbiguousReads.choose(on, first, this::decide, false);
+        Verdict chosen = AmbiguousReads.choose(on, first, this::decide, false);
+        if (first.status() != Status.UNKNOWN) {
+            return chosen;
+        }
+        Verdict written = SessionSearch.settle(
+                on, chosen, on.knowledge().ofSources(), Guarantee.WRITTEN_VALUES);
+        boolean tested = Sessions.changeAfterRead(on.history());
+        return tested && !SessionSearch.contests(written)
+                ? chosen
+                : Sessions.untestedUnless(tested, written, UNTESTED);
     }
 
     @Override
@@ -132,7 +147,7 @@ public final class WritesFollowReads implements OrderChecker {
         if (made.order.sorted() == null) {
             return Witness.circular(made.order);
         }
-        Verdict missing = Orders.missing(made.order);
+        Verdict missing = ShownPredecessors.missing(made.order, Propagation.Rule.READ_CHANGES);
         if (missing != null) {
             return missing;
         }
@@ -146,9 +161,6 @@ public final class WritesFollowReads implements OrderChecker {
                         on.knowledge().ofSources(),
                         true,
                         "Every change comes after what its client had read.")
-                : Reads.kept(
-                        on.knowledge().ofSources(),
-                        false,
-                        "no client changed anything after a read.");
+                : Reads.kept(on.knowledge().ofSources(), false, UNTESTED);
     }
 }

@@ -7,8 +7,12 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -190,22 +194,74 @@ final class Definitions {
                 orderedAndPropagated(pairs((i, j) -> changes(i) && changes(j)));
             case "monotonic-reads" ->
                 everySession(
-                        client -> pairs((i, j) -> (of(i, client)
-                                        && all.get(i).isRead()
-                                        && all.get(j).isRead())
-                                || sameObjectChanges(i, j)),
-                        this::reads);
+                                client -> pairs((i, j) -> (of(i, client)
+                                                && all.get(i).isRead()
+                                                && all.get(j).isRead())
+                                        || overwrites(i, j)),
+                                this::readsInRow)
+                        && everyRead(i -> !readsInRow(i), this::includesEarlierReads);
             case "read-your-writes" ->
                 everySession(
-                        client -> pairs((i, j) ->
-                                (of(i, client) && changes(i) && all.get(j).isRead())
+                                client -> pairs((i, j) -> (of(i, client)
+                                                && changes(i)
+                                                && all.get(j).isRead())
                                         || (of(i, client) && replaces(j, i))
-                                        || sameObjectChanges(i, j)),
-                        this::reads);
+                                        || overwrites(i, j)),
+                                this::readsRegister)
+                        && everyRead(i -> !readsRegister(i), this::includesOwnChanges);
             case "consistent-prefix" ->
                 row(members(i -> true), pairs((i, j) -> changes(i) && changes(j)), this::reads);
             default -> throw new IllegalArgumentException(model);
         };
+    }
+
+    private boolean readsRegister(int i) {
+        return reads(i) && !collects(i) && !opaque(i);
+    }
+
+    /** Whether only a row can tell which changes it saw, or which of them is newer. */
+    private boolean readsInRow(int i) {
+        return reads(i) && (opaque(i) || !collects(i));
+    }
+
+    private boolean everyRead(IntPredicate which, IntPredicate right) {
+        return members(i -> reads(i) && which.test(i)).stream().allMatch(right::test);
+    }
+
+    private boolean includesEarlierReads(int read) {
+        return everyRead(
+                i -> session(i, read) && sameObject(i, read),
+                i -> shown(read).containsAll(shown(i)));
+    }
+
+    private boolean includesOwnChanges(int read) {
+        boolean queue = all.stream().anyMatch(o -> o.command() instanceof Command.Enqueue);
+        return explained(
+                read,
+                pairs((i, j) -> j == read || overwrites(i, j) || (queue && session(j, read))));
+    }
+
+    /** Whether some changes of its object give the answer of a read, whatever other reads saw. */
+    private boolean explained(int read, boolean[][] before) {
+        return row(
+                members(i -> i == read || (changes(i) && sameObject(i, read))),
+                before,
+                i -> i == read);
+    }
+
+    /** Whether both change the same register, or the same item of a set. */
+    private boolean overwrites(int i, int j) {
+        return sameObjectChanges(i, j) && target(i) != null && Objects.equals(target(i), target(j));
+    }
+
+    private @org.jspecify.annotations.Nullable Value target(int change) {
+        Command command = all.get(change).command();
+        if (command instanceof Command.Insert insert) {
+            return insert.item();
+        } else if (command instanceof Command.Remove remove) {
+            return remove.item();
+        }
+        return opaque(change) || command instanceof Command.Append ? null : Value.NIL;
     }
 
     /** Whether it changes a register that the other one reads. */
@@ -263,33 +319,92 @@ final class Definitions {
      */
     private boolean orderedAndPropagated(boolean[][] predecessors) {
         boolean[][] all = closed(predecessors);
-        boolean[][] before = pairs(this::sameObjectChanges);
+        boolean[][] before = pairs(this::overwrites);
         for (int i = 0; i < size; i++) {
             for (int j = 0; j < size; j++) {
                 before[i][j] |= all[i][j];
             }
         }
         return IntStream.range(0, size).allMatch(i -> happened[i] || !dequeued(i))
-                && everySession(
-                        client -> before, this::reads, (row, read) -> propagated(row, read, all));
+                && members(i -> true).stream()
+                        .map(i -> this.all.get(i).client().name())
+                        .distinct()
+                        .allMatch(client ->
+                                viewed(client, 0, withLists(before, client), all, new HashMap<>()));
     }
 
-    /** Whether a whole row has before a read the predecessors of all that its client had seen. */
-    private boolean propagated(List<Integer> row, int read, boolean[][] predecessors) {
+    /** Adds the order that the lists of a client show, if they agree on one. */
+    private boolean[][] withLists(boolean[][] before, String client) {
+        boolean[][] listed = new boolean[size][size];
+        for (int read : members(i -> of(i, client) && collects(i) && !opaque(i))) {
+            List<Value> list = Value.Listing.of(all.get(read).value()).values();
+            for (int i : shown(read)) {
+                for (int j : shown(read)) {
+                    listed[i][j] |=
+                            list.indexOf(added(all.get(i))) < list.indexOf(added(all.get(j)));
+                }
+            }
+        }
+        if (!acyclic(closed(listed))) {
+            return before;
+        }
+        for (int i = 0; i < size; i++) {
+            for (int j = 0; j < size; j++) {
+                listed[i][j] |= before[i][j];
+            }
+        }
+        return listed;
+    }
+
+    /** Tries for each read of a client all changes that it may include, and then one row for its registers. */
+    private boolean viewed(
+            String client,
+            int read,
+            boolean[][] before,
+            boolean[][] predecessors,
+            Map<Integer, List<Integer>> views) {
+        if (read == size) {
+            IntPredicate judged = i -> of(i, client) && readsRegister(i);
+            return row(
+                    members(i -> changes(i) || judged.test(i)),
+                    new ArrayList<>(),
+                    before,
+                    judged,
+                    row -> everyRead(
+                            judged,
+                            i -> row.subList(0, row.indexOf(i))
+                                    .containsAll(due(i, predecessors, views))));
+        } else if (!happened[read] || !of(read, client) || !reads(read) || readsRegister(read)) {
+            return viewed(client, read + 1, before, predecessors, views);
+        }
+        Set<Set<Integer>> tried = new HashSet<>();
+        return row(
+                members(i -> i == read || (changes(i) && sameObject(i, read))),
+                new ArrayList<>(),
+                predecessors,
+                i -> i == read,
+                row -> {
+                    List<Integer> view = List.copyOf(row.subList(0, row.indexOf(read)));
+                    views.put(read, view);
+                    return tried.add(Set.copyOf(view))
+                            && view.containsAll(due(read, predecessors, views))
+                            && viewed(client, read + 1, before, predecessors, views);
+                });
+    }
+
+    /** The predecessors of all that the client of a read had seen in other objects. */
+    private List<Integer> due(
+            int read, boolean[][] predecessors, Map<Integer, List<Integer>> views) {
         return members(i -> session(i, read) && !sameObject(i, read) && !refused(i)).stream()
-                .flatMap(earlier -> seen(row, earlier).stream())
+                .flatMap(earlier -> views.getOrDefault(earlier, seen(earlier)).stream())
                 .flatMap(
                         seen -> members(i -> predecessors[i][seen] && sameObject(i, read)).stream())
-                .allMatch(due -> row.indexOf(due) < row.indexOf(read));
+                .toList();
     }
 
-    /** The changes that it saw; if its answer does not tell, those before it in the row. */
-    private List<Integer> seen(List<Integer> row, int i) {
-        if (all.get(i).command() instanceof Command.Dequeue) {
-            return members(j -> takes(i, j));
-        }
-        return opaque(i) && reads(i)
-                ? members(j -> changes(j) && sameObject(i, j) && row.indexOf(j) < row.indexOf(i))
+    private List<Integer> seen(int i) {
+        return all.get(i).command() instanceof Command.Dequeue
+                ? members(j -> takes(i, j))
                 : sources(i);
     }
 
@@ -405,23 +520,14 @@ final class Definitions {
     }
 
     private boolean everySession(Relation relation, IntPredicate answers) {
-        return everySession(relation, answers, (row, operation) -> true);
-    }
 
-    /** Also makes a demand on each judged operation in the whole row. */
-    private boolean everySession(
-            Relation relation, IntPredicate answers, BiPredicate<List<Integer>, Integer> demand) {
         return all.stream()
                 .map(o -> o.client().name())
                 .distinct()
                 .allMatch(client -> row(
                         members(i -> changes(i) || of(i, client)),
-                        new ArrayList<>(),
                         relation.of(client),
-                        i -> of(i, client) && answers.test(i),
-                        row -> row.stream()
-                                .filter(i -> of(i, client) && answers.test(i))
-                                .allMatch(i -> demand.test(row, i))));
+                        i -> of(i, client) && answers.test(i)));
     }
 
     private List<Integer> members(IntPredicate which) {

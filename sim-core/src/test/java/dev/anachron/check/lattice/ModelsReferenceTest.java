@@ -179,8 +179,8 @@ class ModelsReferenceTest {
                 - **Sets and lists with additions only.** `consistent-prefix` compares reads, in runs, too: of any two
                   reads, one must be a beginning of the other. Under `causal-convergence` a read shows everything that
                   its session knows, new items are at the end of the list, and the session guarantees must hold, too.
-                  An object keeps the order in which each client changed it. So a single read that shows a client's
-                  second item without its first breaks every session guarantee.
+                  A single read that shows another client's second item without its first breaks `monotonic-writes`,
+                  but no other session guarantee.
                 - **Duplicates.** A change that was sent twice and executed twice takes effect twice, for
                   `monotonic-writes`.
 

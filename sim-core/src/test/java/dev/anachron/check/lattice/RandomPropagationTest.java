@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.HistoryText;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.session.MonotonicReads;
 import dev.anachron.check.session.MonotonicWrites;
+import dev.anachron.check.session.ReadYourWrites;
 import dev.anachron.check.session.WritesFollowReads;
 import dev.anachron.history.History;
 import java.util.ArrayList;
@@ -17,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Monotonic writes and writes follow reads against their definitions, on histories that are too long
+ * The session guarantees against their definitions, on histories that are too long
  * to try them all. {@code -Danachron.histories=20000} tries more.
  */
 class RandomPropagationTest {
@@ -38,6 +40,8 @@ class RandomPropagationTest {
             Definitions definitions = new Definitions(history.operations());
             Status writes = DefinitionsTest.checkedStatus(
                     new MonotonicWrites(), history.operations(), definitions);
+            DefinitionsTest.checkedStatus(new MonotonicReads(), history.operations(), definitions);
+            DefinitionsTest.checkedStatus(new ReadYourWrites(), history.operations(), definitions);
             Status reads = tellSources
                     ? DefinitionsTest.checkedStatus(
                             new WritesFollowReads(), history.operations(), definitions)

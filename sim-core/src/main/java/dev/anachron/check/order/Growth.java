@@ -1,0 +1,85 @@
+package dev.anachron.check.order;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** How an object grows, which excludes many answers without a search. */
+public enum Growth {
+    /** Clients only add numbers that are not negative. */
+    SUM,
+    /** Clients only append texts. */
+    TEXT,
+    /** Clients only append other items. */
+    LIST,
+    /** Any value may follow. */
+    NONE;
+
+    /** The growth of the only object of a history. */
+    public static Growth of(History object) {
+        return object.operations().stream()
+                .filter(one -> !one.isRead() && one.outcome() != Outcome.FAIL)
+                .map(change -> of(change.command()))
+                .reduce((one, other) -> one == other ? one : NONE)
+                .orElse(NONE);
+    }
+
+    private static Growth of(Command command) {
+        if (command instanceof Command.Append append) {
+            return append.item() instanceof Value.Text ? TEXT : LIST;
+        }
+        return command instanceof Command.Add add && add.delta() >= 0 ? SUM : NONE;
+    }
+
+    public boolean appends() {
+        return this == TEXT || this == LIST;
+    }
+
+    /** Whether changes can still lead from a value to the answer of a read. */
+    boolean reaches(Value held, Operation read) {
+        return switch (this) {
+            case SUM ->
+                !(held instanceof Value.Int sum) || sum.number() <= GrowingCounter.sum(read);
+            case TEXT ->
+                Value.Text.of(read.value())
+                        .content()
+                        .startsWith(Value.Text.of(held).content());
+            case LIST -> begins(Value.items(held), Value.items(read.value()));
+            case NONE -> true;
+        };
+    }
+
+    /** Whether each answer has all elements of the one before it, but not always as its beginning. */
+    boolean gainsInTheMiddle(List<Value> answers) {
+        boolean middle = false;
+        for (int at = 1; appends() && at < answers.size(); at++) {
+            List<?> before = elements(answers.get(at - 1));
+            List<?> now = elements(answers.get(at));
+            Map<Object, Integer> counts = new LinkedHashMap<>();
+            now.forEach(element -> counts.merge(element, 1, Integer::sum));
+            before.forEach(element -> counts.merge(element, -1, Integer::sum));
+            if (counts.values().stream().anyMatch(count -> count < 0)) {
+                return false;
+            }
+            middle |= !begins(before, now);
+        }
+        return middle;
+    }
+
+    /** The characters of a text, or the items of a list. */
+    public static List<?> elements(Value answer) {
+        return answer instanceof Value.Text text
+                ? text.content().chars().boxed().toList()
+                : Value.items(answer);
+    }
+
+    private static boolean begins(List<?> first, List<?> all) {
+        return first.size() <= all.size() && all.subList(0, first.size()).equals(first);
+    }
+}

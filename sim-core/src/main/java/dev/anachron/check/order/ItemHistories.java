@@ -1,0 +1,105 @@
+package dev.anachron.check.order;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Divides the history of a set into one for each item, since changes of different items commute. */
+final class ItemHistories {
+    private ItemHistories() {}
+
+    /** Whether clients only insert, remove and read items. */
+    static boolean isSet(History object) {
+        return object.operations().stream()
+                .filter(one -> one.outcome() != Outcome.FAIL)
+                .allMatch(one -> one.isRead()
+                        ? one.value() instanceof Value.Items || one.value().equals(Value.NIL)
+                        : item(one.command()) != null);
+    }
+
+    private static @Nullable Value item(Command command) {
+        if (command instanceof Command.Insert insert) {
+            return insert.item();
+        }
+        return command instanceof Command.Remove remove ? remove.item() : null;
+    }
+
+    /** Leaves out the reads that only repeat their client's last operation on an item. */
+    static Map<Value, List<Operation>> of(Dependencies set) {
+        Map<Value, List<Operation>> byItem = new LinkedHashMap<>();
+        Map<NodeId, Set<Value>> lastSeen = new LinkedHashMap<>();
+        Map<NodeId, Set<Value>> changed = new LinkedHashMap<>();
+        for (Operation operation : set.operations) {
+            Set<Value> news =
+                    changed.computeIfAbsent(operation.client(), unused -> new LinkedHashSet<>());
+            Value item = item(operation.command());
+            if (item != null) {
+                news.add(item);
+                byItem.computeIfAbsent(item, unused -> new ArrayList<>()).add(operation);
+                continue;
+            }
+            Set<Value> now = new LinkedHashSet<>(Value.items(operation.value()));
+            Set<Value> before = lastSeen.getOrDefault(operation.client(), new LinkedHashSet<>());
+            lastSeen.put(operation.client(), now);
+            now.stream().filter(one -> !before.contains(one)).forEach(news::add);
+            before.stream().filter(one -> !now.contains(one)).forEach(news::add);
+            for (Value one : news) {
+                byItem.computeIfAbsent(one, unused -> new ArrayList<>())
+                        .add(answered(
+                                operation,
+                                now.contains(one) ? new Value.Items(List.of(one)) : Value.NIL));
+            }
+            news.clear();
+        }
+        return byItem;
+    }
+
+    private static Operation answered(Operation read, Value value) {
+        return new Operation(
+                read.id(),
+                read.client(),
+                read.process(),
+                read.command(),
+                read.invokedNanos(),
+                read.returnedNanos(),
+                read.outcome(),
+                value,
+                read.version(),
+                read.position(),
+                read.servedBy());
+    }
+
+    /** The verdict on a breach in the history of one item, with the whole answers of its reads. */
+    static Verdict breach(Dependencies set, Value item, List<Evidence> proof) {
+        BitSet ids = new BitSet();
+        proof.forEach(piece -> ids.set(piece.operation()));
+        int[] named = IntStream.range(0, set.size())
+                .filter(i -> ids.get(set.operation(i).id()))
+                .toArray();
+        String reads = Arrays.stream(named)
+                .mapToObj(set::operation)
+                .filter(Operation::isRead)
+                .map(Operation::text)
+                .collect(Collectors.joining(", and "));
+        return Verdict.invalid(
+                reads + ": no order of the insertions and removals of " + item.text()
+                        + " gives that.",
+                Witness.evidence(set, named));
+    }
+}

@@ -1,0 +1,112 @@
+package dev.anachron.check.order;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.check.Verdict;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a read of a set with removals or repeated insertions that shows an item without its
+ * predecessor. It needs no search, since it looks only for items that no client removes.
+ */
+final class ItemPredecessors {
+    private final Propagation.Rule rule;
+    private final Set<Value> removed = new LinkedHashSet<>();
+    private final Map<Value, List<Insertion>> insertions = new LinkedHashMap<>();
+
+    /** By client, the items that its next insertion follows, each with the operation that made it so. */
+    private final Map<NodeId, Map<Value, Operation>> known = new LinkedHashMap<>();
+
+    /** An insertion that follows the first few items that its client knows. */
+    private record Insertion(Operation operation, int predecessors) {}
+
+    private ItemPredecessors(Propagation.Rule rule) {
+        this.rule = rule;
+    }
+
+    /** The first breach; null if none is certain. */
+    static @Nullable Verdict missing(History history, Propagation.Rule rule) {
+        return history.byKey().values().stream()
+                .filter(ItemHistories::isSet)
+                .flatMap(set -> new ItemPredecessors(rule).breaches(set).limit(1))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Stream<Verdict> breaches(History set) {
+        List<Operation> possible = set.operations().stream()
+                .filter(one -> one.outcome() != Outcome.FAIL)
+                .toList();
+        for (Operation operation : possible) {
+            if (operation.command() instanceof Command.Remove remove) {
+                removed.add(remove.item());
+            }
+        }
+        possible.forEach(this::learn);
+        return possible.stream()
+                .filter(one -> one.ok() && one.isRead())
+                .flatMap(read -> Stream.ofNullable(breach(read)));
+    }
+
+    private Map<Value, Operation> knownTo(NodeId client) {
+        return known.computeIfAbsent(client, unused -> new LinkedHashMap<>());
+    }
+
+    private void learn(Operation operation) {
+        Map<Value, Operation> own = knownTo(operation.client());
+        List<Value> items = Value.items(operation.value());
+        if (operation.command() instanceof Command.Insert insert) {
+            insertions
+                    .computeIfAbsent(insert.item(), unused -> new ArrayList<>(1))
+                    .add(new Insertion(operation, own.size()));
+            items = List.of(insert.item());
+        }
+        if (operation.ok() && operation.isRead() == (rule == Propagation.Rule.READ_CHANGES)) {
+            items.stream()
+                    .filter(item -> !removed.contains(item))
+                    .forEach(item -> own.putIfAbsent(item, operation));
+        }
+    }
+
+    private @Nullable Verdict breach(Operation read) {
+        Set<Value> there = new LinkedHashSet<>(Value.items(read.value()));
+        Map<NodeId, Insertion> latest = new LinkedHashMap<>();
+        for (Value item : there) {
+            List<Insertion> all = insertions.getOrDefault(item, List.of());
+            if (all.size() == 1) {
+                latest.merge(
+                        all.get(0).operation().client(),
+                        all.get(0),
+                        (one, other) -> one.predecessors() < other.predecessors() ? other : one);
+            }
+        }
+        for (Insertion seen : latest.values()) {
+            int left = seen.predecessors();
+            for (Map.Entry<Value, Operation> due :
+                    knownTo(seen.operation().client()).entrySet()) {
+                if (left-- == 0) {
+                    break;
+                } else if (!there.contains(due.getKey())) {
+                    return Verdict.invalid(
+                            seen.operation().text() + " after " + due.getValue().text() + ": yet "
+                                    + read.text() + ", without " + due.getKey().text() + ".",
+                            Stream.of(due.getValue(), seen.operation(), read)
+                                    .map(Witness::evidence)
+                                    .toList());
+                }
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,158 @@
+package dev.anachron.check.order;
+
+import dev.anachron.base.Value;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges a session guarantee if answers do not tell which changes they include. One view per session
+ * proves it, and most histories have these. But a view demands more than any single guarantee: its
+ * reads include each other, and keep the order of every writer. So if there is none, each object is
+ * searched again with only the demands of the guarantee.
+ */
+public final class SessionSearch {
+    /**
+     * The steps of each search. The contents of objects show most breaches at once, and a search
+     * finds others only in short histories.
+     */
+    private static final long STEPS = 10_000;
+
+    /** The operations in all serializations together, which bounds the time for long histories. */
+    private static final long OPERATIONS = 100_000;
+
+    private final Guarantee guarantee;
+    private long left = OPERATIONS;
+
+    private boolean open;
+
+    private SessionSearch(Guarantee guarantee) {
+        this.guarantee = guarantee;
+    }
+
+    /** Tries to settle an open verdict, as {@link AmbiguousReads#settle} does for other models. */
+    public static Verdict settle(
+            Dependencies on, Verdict first, @Nullable String doubt, Guarantee guarantee) {
+        if (first.status() != Status.UNKNOWN) {
+            return first;
+        }
+        Verdict byViews = AmbiguousReads.settleBy(on, first, doubt, () -> switch (guarantee) {
+            case MONOTONIC_READS, READ_YOUR_WRITES ->
+                new Serializations(STEPS).all(guarantee.views(on.whole()));
+            case MONOTONIC_WRITES, WRITTEN_VALUES -> on.byWriters();
+        });
+        return byViews.status() != Status.INVALID
+                        || IntStream.range(0, on.objects()).allMatch(on::isRegister)
+                ? byViews
+                : new SessionSearch(guarantee).judge(on.history(), byViews.evidence());
+    }
+
+    /** Whether a verdict names answers that may be wrong, so that versions cannot overrule it. */
+    public static boolean contests(Verdict verdict) {
+        return verdict.status() == Status.INVALID || !verdict.evidence().isEmpty();
+    }
+
+    private Verdict judge(History history, List<Evidence> unexplained) {
+        for (History object : history.byKey().values()) {
+            Verdict broken = ofObject(whole(object));
+            if (broken != null) {
+                return broken;
+            }
+        }
+        return !open
+                ? Verdict.valid("For every read, some allowed changes give its answer.")
+                : new Verdict(
+                        Status.UNKNOWN,
+                        "Undecided: no single order of the changes explains the answers, and the"
+                                + " changes that each read saw were not found.",
+                        unexplained,
+                        true);
+    }
+
+    private static Dependencies whole(History part) {
+        return new DependenciesBuilder(part).keepingUnseen().build();
+    }
+
+    private @Nullable Verdict ofObject(Dependencies object) {
+        if (object.size() == 0 || object.knowledge().shown()) {
+            return null; // needs no search, and was judged before
+        } else if (object.isRegister(0)) {
+            return byViews(object);
+        } else if (guarantee != Guarantee.MONOTONIC_WRITES
+                && ItemHistories.isSet(object.history())) {
+            return byItems(object);
+        }
+        Serializations search = new Serializations(STEPS);
+        for (int session = 0; session < object.sessions(); session++) {
+            int[] reads = Arrays.stream(object.chains()[session])
+                    .filter(own -> object.operation(own).isRead())
+                    .toArray();
+            Verdict broken = reads.length == 0 ? null : ofReads(object, reads, search);
+            if (broken != null) {
+                return broken;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Verdict byViews(Dependencies part) {
+        left -= (long) part.size() * part.sessions();
+        return breach(
+                left < 0
+                        ? Serializations.OPEN
+                        : new Serializations(STEPS).all(guarantee.views(part)));
+    }
+
+    private @Nullable Verdict byItems(Dependencies set) {
+        for (Map.Entry<Value, List<Operation>> item : ItemHistories.of(set).entrySet()) {
+            Verdict broken = byViews(whole(set.history().with(item.getValue())));
+            if (broken != null) {
+                return ItemHistories.breach(set, item.getKey(), broken.evidence());
+            }
+        }
+        return null;
+    }
+
+    /** Only monotonic reads relates reads to each other, so other breaches must show in a single one. */
+    private @Nullable Verdict ofReads(Dependencies object, int[] reads, Serializations search) {
+        left -= cost(object);
+        Verdict together = left < 0
+                ? Serializations.OPEN
+                : search.one(LeastOrder.of(object, guarantee, reads));
+        if (together.status() != Status.INVALID || reads.length == 1) {
+            return breach(together);
+        }
+        if (guarantee == Guarantee.MONOTONIC_READS) {
+            if (!Growth.of(object.history())
+                    .gainsInTheMiddle(Arrays.stream(reads)
+                            .mapToObj(read -> object.operation(read).value())
+                            .toList())) {
+                return together;
+            }
+            open = true; // a serialization can only append, so it refutes nothing here
+        }
+        int half = reads.length / 2;
+        Verdict early = ofReads(object, Arrays.copyOf(reads, half), search);
+        return early != null
+                ? early
+                : ofReads(object, Arrays.copyOfRange(reads, half, reads.length), search);
+    }
+
+    /** The time of {@link UniqueItems} is cubic, so a long history of a set gets few tries. */
+    private static long cost(Dependencies object) {
+        long size = object.size();
+        return ItemHistories.isSet(object.history()) ? size + size * size * size / 250_000 : size;
+    }
+
+    private @Nullable Verdict breach(Verdict verdict) {
+        open |= verdict.status() == Status.UNKNOWN;
+        return verdict.status() == Status.INVALID ? verdict : null;
+    }
+}

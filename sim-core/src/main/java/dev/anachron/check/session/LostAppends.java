@@ -1,0 +1,119 @@
+package dev.anachron.check.session;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.order.Dependencies;
+import dev.anachron.check.order.Growth;
+import dev.anachron.check.order.Witness;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds reads that lack something of a list or a text, although they do not tell which appends they
+ * saw. If clients only append, no item or character can become rarer than the reader knew it.
+ */
+final class LostAppends {
+    private LostAppends() {}
+
+    /** How often an element must occur, and the operation from which the session knows that. */
+    private record Least(int count, int since) {}
+
+    /**
+     * The first breach; null if there is none.
+     *
+     * @param own whether a client knows its own appends; otherwise it knows what it has read
+     */
+    static @Nullable Verdict broken(Dependencies on, boolean own) {
+        boolean[] judged = ambiguous(on);
+        for (int session = 0; session < on.sessions(); session++) {
+            Map<Integer, Map<Object, Least>> byObject = new LinkedHashMap<>();
+            for (int now : on.chains()[session]) {
+                if (!judged[on.object(now)]) {
+                    continue;
+                }
+                Map<Object, Least> known =
+                        byObject.computeIfAbsent(on.object(now), unused -> new LinkedHashMap<>());
+                Operation operation = on.operation(now);
+                Least lacking =
+                        operation.isRead() ? lacking(known, counts(operation.value())) : null;
+                if (lacking != null) {
+                    return breach(on, lacking.since(), now);
+                } else if (own && operation.command() instanceof Command.Append append) {
+                    counts(append.appliedTo(Value.NIL))
+                            .forEach((element, count) -> known.merge(
+                                    element,
+                                    new Least(count, now),
+                                    (before, more) ->
+                                            new Least(before.count() + more.count(), now)));
+                } else if (!own
+                        && operation.isRead()
+                        && !(operation.value() instanceof Value.Siblings)) {
+                    counts(operation.value())
+                            .forEach((element, count) -> known.put(element, new Least(count, now)));
+                }
+            }
+        }
+        return null;
+    }
+
+    /** By object, whether all changes append to the same type, and some read does not tell which it saw. */
+    private static boolean[] ambiguous(Dependencies on) {
+        boolean[] ambiguous = new boolean[on.objects()];
+        Map<String, History> objects = null;
+        BitSet examined = new BitSet();
+        for (int i = 0; i < on.size(); i++) {
+            int object = on.object(i);
+            if (on.source(i) == Dependencies.UNKNOWN
+                    && on.growsOnly(object)
+                    && !examined.get(object)) {
+                examined.set(object);
+                objects = objects == null ? on.history().byKey() : objects;
+                ambiguous[object] = Growth.of(Objects.requireNonNull(
+                                objects.get(on.operation(i).command().key())))
+                        .appends();
+            }
+        }
+        return ambiguous;
+    }
+
+    private static Map<Object, Integer> counts(Value value) {
+        Map<Object, Integer> counts = new LinkedHashMap<>();
+        for (Value one :
+                value instanceof Value.Siblings siblings ? siblings.values() : List.of(value)) {
+            Growth.elements(one).forEach(element -> counts.merge(element, 1, Integer::sum));
+        }
+        return counts;
+    }
+
+    private static @Nullable Least lacking(Map<Object, Least> known, Map<Object, Integer> there) {
+        return known.entrySet().stream()
+                .filter(one ->
+                        there.getOrDefault(one.getKey(), 0) < one.getValue().count())
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Verdict breach(Dependencies on, int since, int read) {
+        boolean own = on.isChange(since);
+        int[] named = Arrays.stream(on.chains()[on.chain(read)])
+                .filter(i -> i == since
+                        || i == read
+                        || (own && i < since && on.isChange(i) && on.object(i) == on.object(read)))
+                .toArray();
+        return Verdict.invalid(
+                on.operation(read).text() + " lacks a part of what its client had "
+                        + (own ? "appended" : "read") + " by "
+                        + SimTime.moment(on.operation(since).returnedNanos()) + ".",
+                Witness.evidence(on, named));
+    }
+}

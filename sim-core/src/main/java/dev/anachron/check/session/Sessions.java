@@ -1,0 +1,72 @@
+package dev.anachron.check.session;
+
+import dev.anachron.base.Command;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Whether some client made the two operations that a session guarantee relates, whatever their answers. */
+final class Sessions {
+    private Sessions() {}
+
+    static boolean readTwice(History history) {
+        return follows(history, Sessions::read, Sessions::read, true);
+    }
+
+    static boolean readAfterChange(History history) {
+        return follows(history, Sessions::change, Sessions::read, true);
+    }
+
+    static boolean changeTwice(History history) {
+        return follows(history, Sessions::change, Sessions::change, false);
+    }
+
+    /** Any answer counts as a read, and a conditional change or a dequeue is both at once. */
+    static boolean changeAfterRead(History history) {
+        return follows(history, one -> one.command().answers(), Sessions::change, false)
+                || history.operations().stream()
+                        .filter(Sessions::change)
+                        .map(Operation::command)
+                        .anyMatch(one -> one.conditional() || one instanceof Command.Dequeue);
+    }
+
+    /** A search finds an order even if no answer could have broken the guarantee. */
+    static Verdict untestedUnless(boolean tested, Verdict verdict, String reason) {
+        return tested || verdict.status() != Status.VALID
+                ? verdict
+                : Verdict.untested("Nothing to judge: " + reason);
+    }
+
+    private static boolean read(Operation operation) {
+        return operation.ok() && operation.isRead();
+    }
+
+    private static boolean change(Operation operation) {
+        return !operation.isRead() && operation.outcome() != Outcome.FAIL;
+    }
+
+    private static boolean follows(
+            History history,
+            Predicate<Operation> first,
+            Predicate<Operation> second,
+            boolean onOneObject) {
+        Set<List<String>> begun = new LinkedHashSet<>();
+        for (Operation operation : history.operations()) {
+            List<String> session = List.of(
+                    operation.client().name(), onOneObject ? operation.command().key() : "");
+            if (second.test(operation) && begun.contains(session)) {
+                return true;
+            } else if (operation.ok() && first.test(operation)) {
+                begun.add(session);
+            }
+        }
+        return false;
+    }
+}
