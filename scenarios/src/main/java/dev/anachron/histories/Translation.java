@@ -8,6 +8,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.text.MalformedException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +53,11 @@ final class Translation {
     private final Map<String, NodeId> parties = new HashMap<>();
     /** By counter, the sum of all additions without their signs. */
     private final Map<String, Long> counted = new HashMap<>();
+
+    private final Map<String, UnorderedQueue> queues = new HashMap<>();
+
+    /** The empty answers that end drains with items. They are kept only if they missed an item. */
+    private final BitSet endsOfDrains = new BitSet();
 
     private final List<Operation> operations;
     private final List<Integer> lines;
@@ -225,13 +231,49 @@ final class Translation {
                             one.place.line(), one.place.column(), type.refusal(one.function));
                 }
                 OperationPayload said = OperationPayload.of(one, names);
+                int first = operations.size();
                 if (one.function == Function.DRAIN) {
                     drained(one, said);
                 } else {
                     add(one, command(one, said), said);
                 }
+                for (int i = first; unordered() && i < operations.size(); i++) {
+                    queues.computeIfAbsent(said.key(), unused -> new UnorderedQueue())
+                            .add(operations.get(i), one.function == Function.DRAIN);
+                }
             } catch (MalformedException e) {
                 findings.add(e);
+            }
+        }
+        if (unordered()) {
+            assignEmptyAnswers();
+        }
+    }
+
+    /** Gives each empty answer of an unordered queue to the queue of an item that it missed. */
+    private void assignEmptyAnswers() {
+        Map<Integer, String> missed = new HashMap<>();
+        queues.values().forEach(queue -> missed.putAll(queue.missed()));
+        List<Operation> all = List.copyOf(operations);
+        List<Integer> allLines = List.copyOf(lines);
+        operations.clear();
+        lines.clear();
+        for (Operation one : all) {
+            String item = missed.get(one.id());
+            if (item != null || !endsOfDrains.get(one.id())) {
+                operations.add(new Operation(
+                        operations.size(),
+                        one.client(),
+                        one.process(),
+                        item == null ? one.command() : new Command.Dequeue(item),
+                        one.invokedNanos(),
+                        one.returnedNanos(),
+                        one.outcome(),
+                        one.value(),
+                        one.version(),
+                        one.position(),
+                        one.servedBy()));
+                lines.add(allLines.get(one.id()));
             }
         }
     }
@@ -258,16 +300,17 @@ final class Translation {
         return lines;
     }
 
-    /** Adds one removal for each item that was removed together. */
+    /** Adds one removal for each item that was removed together, and a last one that finds nothing. */
     private void drained(Recorded one, OperationPayload said) throws MalformedException {
         Edn result = said.result();
-        if (result == null || result instanceof Edn.Nil) {
-            add(one, new Command.Dequeue(NONE), one.outcome, Value.NIL);
-            return;
-        }
-        for (Edn item : Values.each(result, "a list of what came out", item -> item)) {
+        List<Edn> items = result == null || result instanceof Edn.Nil
+                ? List.of()
+                : Values.each(result, "a list of what came out", item -> item);
+        for (Edn item : items) {
             add(one, new Command.Dequeue(itemKey(said, item)), one.outcome, Values.queued(item));
         }
+        endsOfDrains.set(operations.size(), !items.isEmpty());
+        add(one, new Command.Dequeue(NONE), one.outcome, Value.NIL);
     }
 
     private void add(Recorded one, Command command, OperationPayload said)
