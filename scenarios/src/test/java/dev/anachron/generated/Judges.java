@@ -21,6 +21,7 @@ final class Judges {
             new HistoryJudge(),
             new HistoryFilesJudge(),
             new ValuesJudge(),
+            new SessionsJudge(),
             new ClientsViewJudge(),
             new BruteForceJudge(),
             new FinalReadsJudge(),
