@@ -1,8 +1,10 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.staleness.Staleness;
@@ -92,8 +94,12 @@ final class HistoryAnswer {
     private String harm() {
         double lost = Findings.number(judged, "lost-writes");
         if (lost > 0) {
-            return Texts.count((long) lost, "acknowledged write") + (lost == 1 ? " is" : " are")
-                    + " missing in the end.";
+            // An empty answer of an unordered queue is compared with only one of the items that it
+            // missed.
+            boolean queue = Durability.lost(judged.dossier()).stream()
+                    .anyMatch(one -> one.command() instanceof Command.Enqueue);
+            return (queue ? "At least " : "") + Texts.count((long) lost, "acknowledged write")
+                    + (lost == 1 ? " is" : " are") + " missing in the end.";
         }
         return Findings.number(judged, "stale-reads") > 0 ? staleReads() : "";
     }

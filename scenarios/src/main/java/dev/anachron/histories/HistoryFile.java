@@ -1,11 +1,9 @@
 package dev.anachron.histories;
 
-import dev.anachron.base.SimTime;
 import dev.anachron.check.lost.NothingLost;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
 import dev.anachron.load.SavedText;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
@@ -157,13 +155,7 @@ public final class HistoryFile {
     private static @Nullable NothingLost converging(
             List<Recorded> recorded, Translation translation) {
         if (translation.type() == ObjectType.UNORDERED_QUEUE) {
-            long emptied = SimTime.NEVER;
-            for (Recorded one : recorded) {
-                if (one.function == Function.DRAIN && one.outcome == Outcome.OK) {
-                    emptied = one.invokedNanos;
-                }
-            }
-            return emptied == SimTime.NEVER ? null : NothingLost.ofQueues(emptied);
+            return UnorderedQueue.nothingLost(translation.queues());
         }
         Set<Long> lastReads = recorded.stream()
                 .filter(one -> one.last && one.function == Function.READ)

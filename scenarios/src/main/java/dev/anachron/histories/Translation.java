@@ -9,6 +9,7 @@ import dev.anachron.history.Outcome;
 import dev.anachron.text.MalformedException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -248,6 +249,10 @@ final class Translation {
         if (unordered()) {
             assignEmptyAnswers();
         }
+    }
+
+    Collection<UnorderedQueue> queues() {
+        return queues.values();
     }
 
     /** Gives each empty answer of an unordered queue to the queue of an item that it missed. */

@@ -4,11 +4,12 @@ import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.check.lost.NothingLost;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds an item that was in an unordered queue while a client found it empty. Each item is judged as
@@ -40,11 +42,15 @@ final class UnorderedQueue {
     /** The invocation of the first drain without an answer, which may have taken all items. */
     private long unansweredDrainNanos = SimTime.NEVER;
 
+    /** The invocation of the last drain that was answered. */
+    private long drainedNanos = Long.MIN_VALUE;
+
     /** An item is certainly there from the end of its enqueue until this moment. */
     private record Stay(Operation enqueue, long untilNanos) {}
 
     /** Adds an enqueue or a dequeue, in the order of their invocations. */
     void add(Operation operation, boolean ofDrain) {
+        drainedNanos = ofDrain && operation.ok() ? operation.invokedNanos() : drainedNanos;
         if (operation.command() instanceof Command.Enqueue) {
             if (operation.ok()) {
                 enqueues.add(operation);
@@ -59,6 +65,21 @@ final class UnorderedQueue {
             taken.computeIfAbsent(operation.command().key(), unused -> new ArrayDeque<>())
                     .add(operation.invokedNanos());
         }
+    }
+
+    /** The checker for lost items of these queues; null if none was drained. */
+    static @Nullable NothingLost nothingLost(Collection<UnorderedQueue> queues) {
+        Map<String, UnorderedQueue> byItem = new HashMap<>();
+        queues.forEach(
+                queue -> queue.enqueues.forEach(in -> byItem.put(in.command().key(), queue)));
+        UnorderedQueue none = new UnorderedQueue();
+        return queues.stream().allMatch(queue -> queue.drainedNanos == none.drainedNanos)
+                ? null
+                : NothingLost.ofQueues(
+                        in -> in.returnedNanos()
+                                < byItem.getOrDefault(in.command().key(), none).drainedNanos,
+                        in -> byItem.getOrDefault(in.command().key(), none).unansweredDrainNanos
+                                != SimTime.NEVER);
     }
 
     /** By the number of each empty answer that missed an item, the name of this item's queue. Call it once. */

@@ -155,7 +155,7 @@ class RightAnswersTest {
                 .orElseThrow();
     }
 
-    private static Judged judged(String name, String variant) throws Exception {
+    static Judged judged(String name, String variant) throws Exception {
         String both = name + " " + variant;
         if (!RUNS.containsKey(both)) {
             Scenario scenario =

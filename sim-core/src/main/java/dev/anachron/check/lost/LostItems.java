@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Finds lost items of queues that were emptied at the end: every item that was certainly put in
@@ -25,7 +26,8 @@ final class LostItems {
 
     private LostItems() {}
 
-    static Verdict judge(History history, long emptiedNanos) {
+    static Verdict judge(
+            History history, Predicate<Operation> drained, Predicate<Operation> doubtful) {
         Map<Value, Item> items = new LinkedHashMap<>();
         long unknown = 0;
         for (Operation operation : history.operations()) {
@@ -37,12 +39,17 @@ final class LostItems {
                 unknown++;
             }
         }
-        return verdict(items, unknown, emptiedNanos);
+        return verdict(items, unknown, drained, doubtful);
     }
 
-    private static Verdict verdict(Map<Value, Item> items, long unknown, long emptiedNanos) {
+    private static Verdict verdict(
+            Map<Value, Item> items,
+            long unknown,
+            Predicate<Operation> drained,
+            Predicate<Operation> doubtful) {
         List<Value> lost = new ArrayList<>();
         long again = 0;
+        long certain = 0;
         long kept = 0;
         for (Map.Entry<Value, Item> one : items.entrySet()) {
             Item item = one.getValue();
@@ -52,11 +59,11 @@ final class LostItems {
                         one.getKey().text() + " came out, but had never been put in.",
                         List.of(NothingLost.evidence(out, out.text())));
             }
-            long acknowledged = item.in.stream()
-                    .filter(in -> in.ok() && in.returnedNanos() < emptiedNanos)
-                    .count();
+            long acknowledged =
+                    item.in.stream().filter(in -> in.ok() && drained.test(in)).count();
             for (long missing = acknowledged - item.out.size(); missing > 0; missing--) {
                 lost.add(one.getKey());
+                certain += item.in.stream().anyMatch(doubtful) ? 0 : 1;
             }
             kept += Math.min(acknowledged, item.out.size());
             again += Math.max(0, item.out.size() - item.in.size());
@@ -73,7 +80,7 @@ final class LostItems {
                             + " that had been acknowledged came out." + twice);
         }
         Value first = lost.get(0);
-        if (lost.size() <= unknown) {
+        if (certain <= unknown) {
             return Verdict.unknown(NothingLost.named(lost) + " missing, but the outcome of "
                     + NothingLost.counted(unknown, "attempt", "attempts")
                     + " to take something out is not known.");

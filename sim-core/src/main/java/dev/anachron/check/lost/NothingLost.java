@@ -11,6 +11,7 @@ import dev.anachron.history.Operation;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +50,12 @@ public final class NothingLost implements Checker {
     /**
      * The checker for queues that were emptied at the end.
      *
-     * @param emptiedNanos when a client last began to take everything out
+     * @param drained whether a client took everything out of an enqueue's queue after it
+     * @param doubtful whether an attempt to do so had no answer, so that it may have taken the item
      */
-    public static NothingLost ofQueues(long emptiedNanos) {
-        return new NothingLost(history -> LostItems.judge(history, emptiedNanos));
+    public static NothingLost ofQueues(
+            Predicate<Operation> drained, Predicate<Operation> doubtful) {
+        return new NothingLost(history -> LostItems.judge(history, drained, doubtful));
     }
 
     /**

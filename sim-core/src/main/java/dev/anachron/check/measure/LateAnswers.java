@@ -63,13 +63,11 @@ final class LateAnswers {
         int first = phases.at(operation.invokedNanos());
         int last = phases.at(operation.returnedNanos());
         if (first == last && phases.get(first).troubles().isEmpty()) {
-            return waitNanos
-                    >= Math.max(LONG_NANOS, UNUSUAL * latencyNanos(operation, ALL_PHASES, P90));
+            return waitNanos >= Math.max(LONG_NANOS, UNUSUAL * slowNanos(operation));
         }
-        long usualNanos = latencyNanos(operation, ALL_PHASES, MEDIAN);
+        long usualNanos = medianNanos(operation, ALL_PHASES);
         // A fault that slows all answers down is no outage.
-        long thenNanos = Math.max(
-                latencyNanos(operation, first, MEDIAN), latencyNanos(operation, last, MEDIAN));
+        long thenNanos = Math.max(medianNanos(operation, first), medianNanos(operation, last));
         if (thenNanos == 0 && usualNanos == 0) {
             return first != last || waitNanos >= RETRY_NANOS;
         }
@@ -89,9 +87,7 @@ final class LateAnswers {
                         && brief
                         && whole.nanos() < TIMEOUT_NANOS
                         && whole.nanos() - troubled.nanos()
-                                <= Math.max(
-                                        RETRY_NANOS,
-                                        UNUSUAL * latencyNanos(operation, ALL_PHASES, P90))
+                                <= Math.max(RETRY_NANOS, UNUSUAL * slowNanos(operation))
                         && phases.get(phases.at(troubled.toNanos() - 1)).hasFault()
                 ? troubled
                 : whole;
@@ -108,10 +104,20 @@ final class LateAnswers {
         return nanos;
     }
 
-    /** A percentile of the latency of the client's reads, or of its other operations, within a phase; 0 without another one. */
-    private long latencyNanos(Operation like, int phase, int percentile) {
-        long[] sorted =
-                latencies.computeIfAbsent(new Kind(like.isRead(), phase), this::sortedNanos);
+    private long medianNanos(Operation like, int phase) {
+        return latencyNanos(like, new Kind(like.isRead(), phase), MEDIAN);
+    }
+
+    /** The latency of the client's slower operations. On links that always lose messages, it includes a few retries. */
+    private long slowNanos(Operation like) {
+        return Math.max(
+                latencyNanos(like, new Kind(true, ALL_PHASES), P90),
+                latencyNanos(like, new Kind(false, ALL_PHASES), P90));
+    }
+
+    /** A percentile of the operations during which nothing changed; 0 if there is none but this one. */
+    private long latencyNanos(Operation like, Kind kind, int percentile) {
+        long[] sorted = latencies.computeIfAbsent(kind, this::sortedNanos);
         boolean alone = sorted.length == 1 && sorted[0] == waitNanos(like);
         return sorted.length == 0 || alone
                 ? 0

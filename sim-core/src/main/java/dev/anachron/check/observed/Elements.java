@@ -192,11 +192,16 @@ final class Elements implements DataType {
         return words;
     }
 
+    private boolean mayHaveComeOut(Operation change) {
+        return change.command() instanceof Command.Enqueue enqueue
+                && item(enqueue.item()).removed.size() > 0;
+    }
+
     @Override
     public List<Operation> neverShown(
             Operation read, List<ObservedRead> later, Predicate<Operation> due) {
         List<Operation> missed = missed(read, items.values());
-        missed.removeIf(due.negate());
+        missed.removeIf(due.negate().or(this::mayHaveComeOut));
         for (int i = 0; i < later.size() && !missed.isEmpty(); i++) {
             Operation other = later.get(i).read();
             List<Item> concerned = missed.stream()

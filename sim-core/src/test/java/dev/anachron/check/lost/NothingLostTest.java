@@ -46,7 +46,7 @@ class NothingLostTest {
     }
 
     private static Verdict ofQueue(History history) {
-        return judged(NothingLost.ofQueues(END), history);
+        return judged(NothingLost.ofQueues(in -> in.returnedNanos() < END, in -> false), history);
     }
 
     private static Verdict ofCounter(History history) {
