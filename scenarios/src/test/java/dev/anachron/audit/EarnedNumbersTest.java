@@ -113,7 +113,7 @@ class EarnedNumbersTest {
                 {:process 1, :type :ok, :f :txn, :value [[:r 1 nil] [:r 2 nil]], :time 9500000}
                 """);
 
-        Ran.of("check", history.toString(), "--report", folder.resolve("page").toString());
+        Ran.of("check", history.toString(), "--out", folder.resolve("page").toString());
 
         assertThat(folder.resolve("page/report.html"))
                 .content()

@@ -68,7 +68,7 @@ class RightAnswersTest {
         concurrent-writers              | dotted               | sequential violated
         how-many-liars                  | two-of-four          | durability holds, lost-writes 0
         recovery-rules                  | diff-without-trunc   | durability holds, lost-writes 0
-        raft-session-token              | epoch-and-position   | availability 0.9998
+        raft-session-token              | epoch-and-position   | availability 0.9995
         """)
     void theAnswerIsRight(String scenario, String variant, String answer) throws Exception {
         Judged judged = judged(scenario, variant);

@@ -1,5 +1,7 @@
 package dev.anachron.generated;
 
+import dev.anachron.base.Shards;
+
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
@@ -99,15 +101,11 @@ final class FinalReadsJudge implements Judge {
 
     private static List<Operation> lost(Recount object, List<Operation> reads, Result result) {
         Operation last = reads.get(reads.size() - 1);
-        boolean everywhere = result.transactions()
-                || reads.stream()
+        Shards.Shard shard = result.setup().cluster().shards().of(object.key());
+boolean everywhere = result.transactions() || result.setup().cluster().service(shard).answers() > 1 || reads.stream()
                         .map(Operation::servedBy)
                         .toList()
-                        .containsAll(result.setup()
-                                .cluster()
-                                .shards()
-                                .of(object.key())
-                                .nodes());
+                        .containsAll(shard.nodes());
         boolean byLeader = !result.run().history().circumstances().leaderless()
                 && FinalReads.isStrong(last, result)
                 && reads.stream().allMatch(read -> read.equals(last) || Changes.before(read, last));

@@ -26,7 +26,9 @@ final class StalenessJudge implements Judge {
                             longestNanos, read.invokedNanos() - missed.get(0).returnedNanos());
                 }
             }
-            findings.compared(Count.STALE_READ, object.type(), stale > before);
+            if (!object.reads().isEmpty()) {
+findings.compared(Count.STALE_READ, object.type(), stale > before);
+}
         }
         Dossier alone = Dossier.ofClients(ClientView.of(result.run().history()));
         atLeast(stale, "stale-reads", result, alone, findings);

@@ -19,23 +19,21 @@ import org.jspecify.annotations.Nullable;
 
 /** A set, a list or a text. Each of its items is like a register that is either there or not. */
 final class Elements implements DataType {
-    private final Map<Value, Item> items = new LinkedHashMap<>();
+    private static final Comparator<Operation> BY_ANSWER = Comparator.comparingLong(Operation::returnedNanos);
+
+private final Map<Value, Item> items = new LinkedHashMap<>();
 
     /** The writes and deletions of the whole object, which may remove any item. */
     private final Writes resets = new Writes();
 
-    /** The acknowledged additions, in the order of their answers. */
-    private final List<Operation> additions = new ArrayList<>();
+    /** The acknowledged changes, in the order of their answers. */
+private final List<Operation> acknowledged;
 
-    /** The items that the next read may have to show. Removed ones leave, so that a read of a small set stays cheap. */
-    private final List<Item> expected = new ArrayList<>();
+/** The items that the next read may have wrong. All others were right, and have not changed since. */
+private final List<Item> open = new ArrayList<>();
 
-    private final BitSet wordLengths = new BitSet();
-    private final BitSet firstLetters = new BitSet();
-    private int nextAddition;
-
-    /** Counts the values that were looked at. */
-    private int looks;
+private final ItemChanges shown = new ItemChanges(this::count);
+private int nextAcknowledged;
 
     private static final class Item {
         final Writes added = new Writes();
@@ -47,9 +45,10 @@ final class Elements implements DataType {
         /** Whether a write of the whole object contains it. */
         boolean written;
 
-        boolean isExpected;
-        int lastLook;
-        int copies;
+        boolean isOpen;
+
+/** How often the latest value has it. */
+int copies;
     }
 
     Elements(Accesses accesses) {
@@ -65,19 +64,16 @@ final class Elements implements DataType {
                 add(change, value);
             }
         }
-        additions.sort(Comparator.comparingLong(Operation::returnedNanos));
+        acknowledged = accesses.changes().stream().filter(Operation::ok).sorted(BY_ANSWER).toList();
     }
 
     private void add(Operation addition, Value value) {
         Item item = item(value);
         item.added.add(addition);
         item.repeats = addition.command() instanceof Command.Append;
-        if (addition.ok()) {
-            additions.add(addition);
-        }
+        
         if (value instanceof Value.Text word) {
-            wordLengths.set(word.content().length());
-            firstLetters.set(word.content().charAt(0));
+            shown.expect(word);
         }
     }
 
@@ -98,99 +94,68 @@ final class Elements implements DataType {
         return command instanceof Command.Remove remove ? remove.item() : null;
     }
 
-    @Override
-    public @Nullable ObservedRead observe(Operation read) {
-        while (nextAddition < additions.size()
-                && additions.get(nextAddition).returnedNanos() <= read.invokedNanos()) {
-            Item item = item(itemOf(additions.get(nextAddition++)));
-            if (!item.isExpected) {
-                item.isExpected = true;
-                expected.add(item);
-            }
-        }
-        List<Operation> missed = missed(read, expected);
-        expected.removeIf(item -> {
-            item.isExpected = item.lastLook == looks || !mayBeRemoved(item, read.invokedNanos());
-            return !item.isExpected;
-        });
+    private void count(Value value, int more) {
+Item item = items.get(value);
+if (item != null) {
+item.copies += more;
+reopen(item);
+}
+}
+
+private void reopen(Item item) {
+if (!item.isOpen) {
+item.isOpen = true;
+open.add(item);
+}
+}
+
+@Override
+public @Nullable ObservedRead observe(Operation read) {
+for (int i = nextAcknowledged; i < acknowledged.size() && acknowledged.get(i).returnedNanos() <= read.invokedNanos(); i++) {
+    Value value = itemOf(acknowledged.get(i));
+    (value == null ? items.values() : List.of(item(value))).forEach(this::reopen);
+    // An answer in the same instant binds only its own client, so the next read must look again.
+    nextAcknowledged += acknowledged.get(i).returnedNanos() < read.invokedNanos() ? 1 : 0;
+}
+shown.moveTo(read);
+List<Operation> missed = new ArrayList<>();
+open.removeIf(item -> {
+    item.isOpen = addMissed(item, read, missed) || item.added.hasCallDuring(read) || item.removed.hasCallDuring(read) || resets.hasCallDuring(read);
+    return !item.isOpen;
+});
         // The items do not show whether a read missed a write of the whole object.
         return missed.isEmpty() && !Accesses.isStart(resets.lastToEnd(read.returnedNanos()))
                 ? null
                 : ObservedRead.of(read, missed);
     }
 
-    private boolean mayBeRemoved(Item item, long nanos) {
-        Operation removal = lastRemoval(item, nanos);
-        return removal != null
-                && item.added.calledBy(removal.latestEffectNanos() - 1)
-                        >= item.added.calledBy(nanos);
-    }
+    /** Adds the changes of an item that a read lacks, and returns whether there are any. */
+private boolean addMissed(Item item, Operation read, List<Operation> missed) {
+int before = missed.size();
+if (item.copies == 0 || (item.repeats && item.copies < item.added.size())) {
+    Operation removal = Writes.lastToEnd(item.removed.lastToEnd(read.returnedNanos()), resets.lastToEnd(read.returnedNanos()));
+    List<Operation> due = item.added.between(removal, read);
+    due.sort(BY_ANSWER);
+    missed.addAll(due.subList(Math.min(item.copies, due.size()), due.size()));
+}
+// A word may occur in a text by chance, so it proves nothing there.
+boolean removable = item.removed.size() + resets.size() > 0 && !item.written && !(read.value() instanceof Value.Text);
+Operation addition = item.copies > 0 && removable ? item.added.lastToEnd(read.returnedNanos()) : null;
+if (addition == null) {
+    return missed.size() > before;
+}
+missed.addAll(item.removed.between(addition, read));
+List<Operation> wholes = resets.between(addition, read);
+wholes.stream().filter(one -> !missed.contains(one)).forEach(missed::add);
+return missed.size() > before || !wholes.isEmpty();
+}
 
-    private @Nullable Operation lastRemoval(Item item, long calledByNanos) {
-        return Writes.lastToEnd(
-                item.removed.lastToEnd(calledByNanos), resets.lastToEnd(calledByNanos));
-    }
-
-    private List<Operation> missed(Operation read, Collection<Item> candidates) {
-        List<Operation> missed = new ArrayList<>();
-        for (Item item : look(read)) {
-            // A word may occur in a text by chance, so it proves nothing there.
-            boolean removable = item.removed.size() + resets.size() > 0
-                    && !item.written
-                    && !(read.value() instanceof Value.Text);
-            Operation addition = removable ? item.added.lastToEnd(read.returnedNanos()) : null;
-            if (addition != null) {
-                missed.addAll(item.removed.between(addition, read));
-                resets.between(addition, read).stream()
-                        .filter(one -> !missed.contains(one))
-                        .forEach(missed::add);
-            }
-        }
-        for (Item item : candidates) {
-            int copies = item.lastLook == looks ? item.copies : 0;
-            if (copies == 0 || (item.repeats && copies < item.added.size())) {
-                List<Operation> due =
-                        item.added.between(lastRemoval(item, read.returnedNanos()), read);
-                due.sort(Comparator.comparingLong(Operation::returnedNanos));
-                missed.addAll(due.subList(Math.min(copies, due.size()), due.size()));
-            }
-        }
-        return missed;
-    }
-
-    /** Counts the copies of each item in a read's value, and returns the items that it has. */
-    private List<Item> look(Operation read) {
-        looks++;
-        List<Item> shown = new ArrayList<>();
-        for (Value value : Accesses.values(read)) {
-            for (Value part :
-                    value instanceof Value.Text text ? words(text.content()) : Value.items(value)) {
-                Item item = items.get(part);
-                if (item != null && item.lastLook != looks) {
-                    item.lastLook = looks;
-                    item.copies = 1;
-                    shown.add(item);
-                } else if (item != null) {
-                    item.copies++;
-                }
-            }
-        }
-        return shown;
-    }
-
-    /** The parts of a text that may have been appended. Searching the text once for each word would take too long. */
-    private List<Value> words(String text) {
-        List<Value> words = new ArrayList<>();
-        for (int at = 0; at < text.length(); at++) {
-            int length = firstLetters.get(text.charAt(at)) ? wordLengths.nextSetBit(0) : -1;
-            for (;
-                    length > 0 && at + length <= text.length();
-                    length = wordLengths.nextSetBit(length + 1)) {
-                words.add(new Value.Text(text.substring(at, at + length)));
-            }
-        }
-        return words;
-    }
+private List<Operation> missed(Operation read, Collection<Item> candidates) {
+shown.moveTo(read);
+List<Operation> missed = new ArrayList<>();
+candidates.forEach(item -> addMissed(item, read, missed));
+return missed;
+}
 
     private boolean mayHaveComeOut(Operation change) {
         return change.command() instanceof Command.Enqueue enqueue
@@ -204,9 +169,7 @@ final class Elements implements DataType {
         missed.removeIf(due.negate().or(this::mayHaveComeOut));
         for (int i = 0; i < later.size() && !missed.isEmpty(); i++) {
             Operation other = later.get(i).read();
-            List<Item> concerned = missed.stream()
-                    .map(Elements::itemOf)
-                    .filter(Objects::nonNull)
+            Collection<Item> concerned = resets.size() > 0 ? items.values() : missed.stream().map(Elements::itemOf)
                     .map(this::item)
                     .distinct()
                     .toList();

@@ -41,7 +41,23 @@ public final class CommitTimes {
      * An object's writes by version; {@code inOrder} when they were committed in that order, too, and no epoch is
      * followed by an earlier one.
      */
-    private record Line(List<Commit> commits, boolean inOrder) {}
+    private record Line(List<Commit> commits, boolean inOrder, Map<Value, Version> lastByValue) {
+Line(List<Commit> commits, boolean inOrder) {
+this(commits, inOrder, new LinkedHashMap<>());
+}
+
+/** The last version that left a value; NONE if there is none. Only stale reads need the index. */
+Version last(Value value) {
+if (lastByValue.isEmpty()) {
+lastByValue.put(Value.NIL, Version.NONE);
+for (Commit commit : commits) {
+Value left = Effect.of(commit.command());
+if (left != null) { lastByValue.put(left, commit.entry()); }
+}
+}
+return lastByValue.getOrDefault(value, Version.NONE);
+}
+}
 
     private static final Question<CommitTimes> QUESTION = CommitTimes::find;
 
@@ -203,6 +219,9 @@ public final class CommitTimes {
             return List.of();
         }
         List<Commit> missed = missed(read, order.seen(read));
+if (missed.isEmpty() || (isInOrder(read) && !read.version().precedes(line(read).last(read.value())))) {
+return missed;
+}
         for (int i = missed.size() - 1; i >= 0; i--) {
             Version entry = missed.get(i).entry();
             if (read.value().equals(Effect.of(missed.get(i).command()))) {
@@ -216,16 +235,26 @@ public final class CommitTimes {
         return missed;
     }
 
-    private List<Commit> missed(Operation read, Version version) {
-        return missed(read.command().key(), version, read.invokedNanos());
-    }
+    /** When the first of the writes that a read {@linkplain #missed missed} was committed. */
+long firstNanos(Operation read, List<Commit> missed) {
+return isInOrder(read) ? missed.get(0).atNanos() : missed.stream().mapToLong(Commit::atNanos).min().orElseThrow();
+}
 
-    private List<Commit> missed(String key, Version version, long beforeNanos) {
-        int era = eras.size() - 1;
-        while (era > 0 && eras.get(era).fromNanos() > beforeNanos) {
-            era--;
-        }
-        Line line = eras.get(era).byKey().getOrDefault(key, NOTHING);
+private boolean isInOrder(Operation read) {
+return !order.leaderless() && line(read).inOrder();
+}
+
+private Line line(Operation read) {
+int era = eras.size() - 1;
+while (era > 0 && eras.get(era).fromNanos() > read.invokedNanos()) {
+era--;
+}
+return eras.get(era).byKey().getOrDefault(read.command().key(), NOTHING);
+}
+
+private List<Commit> missed(Operation read, Version version) {
+long beforeNanos = read.invokedNanos();
+Line line = line(read);
         List<Commit> commits = line.commits();
         if (order.leaderless()) {
             return missedWithoutLeader(commits, version, beforeNanos);

@@ -84,7 +84,7 @@ class InvariantsTest {
         "log-matching, no node noted an entry of its log",
         "leader-completeness, no node noted a commitment",
         "state-machine-safety, no node noted that it applied an entry",
-        "durability, no node noted that it applied an entry",
+        "durability, no write was acknowledged",
         "agreement, no node noted a decision",
         "integrity, no node noted a decision",
         "validity, no node noted a decision",

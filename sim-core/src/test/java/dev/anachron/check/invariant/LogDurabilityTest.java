@@ -36,7 +36,8 @@ class LogDurabilityTest {
         30 n1 crashed                                     | 30 n1 crashed; 31 n2 leader 2; 31 n2 append 2@2 noop    | it may return, unless another one leads by then
         30 n3 leader 2; 31 n3 append 1@1 write x=1; 31 n3 append 2@1 write x=2 | 30 n3 leader 2; 31 n3 append 1@1 write x=1; 31 n3 append 2@2 noop | the next leader has it
         30 n1 snapshot 2@1; 31 n2 install 2@1; 32 n1 crashed; 33 n1 restarted  | 30 n1 truncate 2; 31 n1 install 1@1 | it is in a snapshot
-        30 n2 leader 1                                    | 30 n2 leader 2                                          | only a leader of a later epoch takes it back
+        30 n2 follower 2                                  | 30 n2 leader 2                                          | only a leader takes it back
+        30 n1 leader 1                                    | 30 n2 leader 1                                          | the leader of its own epoch must have it
         30 n2 follower 2; 31 n2 append 2@2 noop; 32 n1 append 3@2 noop | 30 n2 leader 2; 31 n2 append 2@2 noop; 32 n1 append 3@2 noop | the longest log counts only without a leader
         30 n2 leader 2; 31 n2 append 2@2 noop; 32 n2 append 3@2 write x=2 | 30 n2 leader 2; 31 n2 append 2@2 noop; 32 n2 append 3@2 write x=9 | its client had sent it again
         17 n2 append 2@1 write x=2; 30 n1 crashed; 30 n2 crashed; 31 n1 restarted; 31 n2 restarted; 31 n2 recover 2 | 17 n2 append 2@1 write x=2; 30 n1 crashed; 30 n2 crashed; 31 n1 restarted; 31 n2 restarted; 31 n2 recover 1 | a disk has it, though not executed
@@ -177,7 +178,7 @@ class LogDurabilityTest {
         assertThat(verdict.reason())
                 .isEqualTo(
                         "c1 write x=2 was acknowledged at 0.019 s as entry 2@1, but n2, whose"
-                                + " log the others follow in the end, does not have it. 4 such writes were lost.");
+                                + " log the others follow in the end, does not have it. It survives only on n1. 4 such writes were lost.");
         assertThat(verdict.evidence()).hasSize(4);
         assertThat(verdict.evidence().get(3).text()).isEqualTo("and 1 more, 4 in all");
         History three = new History(history.operations().subList(0, 4));

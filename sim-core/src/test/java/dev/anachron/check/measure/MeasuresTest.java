@@ -52,13 +52,12 @@ class MeasuresTest {
             250 n1 paused
             """);
 
-    /** What nodes lost that note nothing, or how old their answers were, is unknown, and that is not 0. */
-    @ParameterizedTest
-    @ValueSource(strings = {"elections", "stale-reads", "staleness.max", "lost-writes"})
-    void silentNodesLeaveNothingToMeasure(String name) {
-        assertThat(measure(name, HISTORY, TraceText.parse(""))).isNaN();
-        assertThat(measure(name, HISTORY, TRACE)).isNotNaN();
-    }
+    /** Without facts, staleness counts from the acknowledgement, and elections are unknown, which is not 0. */
+@ParameterizedTest
+@CsvSource({"elections, NaN", "stale-reads, 2", "staleness.max, 15", "lost-writes, 0"})
+void silentNodesAreMeasuredByTheirAnswers(String name, Double number) {
+assertThat(Double.valueOf(measure(name, HISTORY, TraceText.parse("")))).isEqualTo(number);
+}
 
     private static double measure(String name, History history, Trace trace) {
         return find(name).measure(new Dossier(history, trace));
@@ -73,7 +72,7 @@ class MeasuresTest {
 
     @ParameterizedTest(name = "{0} = {1} {2}")
     @CsvSource(delimiter = '|', textBlock = """
-        availability           | 0.686 | ''
+        availability           | 0.56  | ''
         converged-after        | NaN | ms
         election-time.max      | NaN | ms
         election-time.mean     | NaN | ms
@@ -140,7 +139,7 @@ class MeasuresTest {
         assertThat(measure(name, HistoryText.parse(write), TRACE))
                 .as("no reads")
                 .isNaN();
-        assertThat(measure(name, fresh, TraceText.parse(""))).as("no facts").isNaN();
+        assertThat(measure(name, fresh, TraceText.parse(""))).as("no facts").isZero();
     }
 
     /** The last fault heals at 100 ms; leaders come and go until 150 ms. */
@@ -211,10 +210,10 @@ class MeasuresTest {
     }
 
     @Test
-    void whoeverIsAnsweredLateHasWaitedAndWasAnswered() {
+    void theWaitForALeaderCountsInBothNumbers() {
         History history = HistoryText.parse("c1 read x → nil [0,50]\nc2 read x → nil [5,10]");
         assertThat(measure("unavailable-for", history, TRACE)).isEqualTo(50);
-        assertThat(measure("availability", history, TRACE)).isEqualTo(1);
+assertThat(measure("availability", history, TRACE)).isEqualTo(0.8);
     }
 
     @Test

@@ -1,0 +1,78 @@
+package dev.anachron.check.observed;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import dev.anachron.history.Operation;
+import dev.anachron.base.Value;
+
+import java.util.function.ObjIntConsumer;
+
+/** Reports the items by which each read of a collection differs from the one before. Successive values are mostly alike. */
+final class ItemChanges {
+    private final ObjIntConsumer<Value> counter;
+    private final BitSet wordLengths = new BitSet();
+    private final BitSet firstLetters = new BitSet();
+    private List<Value> before = List.of();
+
+    /** @param counter gets an item with 1 if a copy of it came, or with -1 if one went */
+    ItemChanges(ObjIntConsumer<Value> counter) {
+        this.counter = counter;
+    }
+
+    /** A text does not mark its items, so all its parts count that could be an appended word. */
+    void expect(Value.Text word) {
+        wordLengths.set(word.content().length());
+firstLetters.set(word.content().charAt(0));
+    }
+
+    void moveTo(Operation read) {
+        List<Value> now = Accesses.values(read);
+        for (int i = 0; i < Math.max(before.size(), now.size()); i++) {
+            Value one = i < before.size() ? before.get(i) : Value.NIL;
+            Value other = i < now.size() ? now.get(i) : Value.NIL;
+            compare(Value.items(one), Value.items(other));
+            compare(Value.Text.of(one).content(), Value.Text.of(other).content());
+        }
+        before = now;
+    }
+
+    private void compare(List<Value> old, List<Value> next) {
+        int shorter = Math.min(old.size(), next.size());
+        int head = 0;
+        while (head < shorter && Objects.equals(old.get(head), next.get(head))) {
+            head++;
+        }
+        int tail = 0;
+        while (head + tail < shorter && Objects.equals(old.get(old.size() - 1 - tail), next.get(next.size() - 1 - tail))) {
+            tail++;
+        }
+        for (int i = head; i < old.size() - tail; i++) {
+            counter.accept(old.get(i), -1);
+        }
+        for (int i = head; i < next.size() - tail; i++) {
+            counter.accept(next.get(i), 1);
+        }
+    }
+
+    private void compare(String old, String next) {
+        int shorter = Math.min(old.length(), next.length());
+        int head = 0;
+        while (head < shorter && old.charAt(head) == next.charAt(head)) {
+            head++;
+        }
+        countWords(old, head, -1);
+        countWords(next, head, 1);
+    }
+
+    /** Counts those that reach beyond the common beginning. */
+    private void countWords(String text, int head, int sign) {
+        for (int length = wordLengths.nextSetBit(0); length > 0; length = wordLengths.nextSetBit(length + 1)) {
+            for (int end = Math.max(length, head + 1); end <= text.length(); end++) {
+                if (firstLetters.get(text.charAt(end - length))) {
+                    counter.accept(new Value.Text(text.substring(end - length, end)), sign);
+                }
+            }
+        }
+    }
+}
