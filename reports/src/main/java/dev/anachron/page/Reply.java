@@ -129,7 +129,10 @@ public record Reply(String word, List<Part> parts, String more) {
             return (mark.wrong() ? " and " : ", but ") + VariantHeadline.words(judged, other.get());
         }
         boolean hidden = mark.wrong() && mark.value().equals("0") && !mark.but().isEmpty();
-        return hidden ? ", but " + mark.but() : "";
+        boolean qualified = mark.style().equals("open")
+                && !judged.vacuity().isEmpty()
+                && !mark.but().isEmpty();
+        return hidden || qualified ? ", but " + mark.but() : "";
     }
 
     /** The evidence for an outcome that was not expected, or the reason for a missing answer of the author. */

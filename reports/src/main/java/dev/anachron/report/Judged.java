@@ -5,6 +5,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.clock.ClockSteps;
+import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.measure.EmptyReads;
 import dev.anachron.check.measure.Waits;
@@ -365,8 +366,9 @@ public record Judged(
     /** Whether an expectation was met only because nothing could have broken the promise. */
     public boolean idle(Met met) {
         return met.met()
-                && met.expectation().demand() instanceof Expectation.Holds
-                && (undisturbed() || untested(met.expectation()));
+                && (untested(met.expectation())
+                        || (met.expectation().demand() instanceof Expectation.Holds
+                                && undisturbed()));
     }
 
     /** Whether no fault had an effect although there should have been some. */
@@ -387,6 +389,11 @@ public record Judged(
     }
 
     private boolean untested(Expectation expectation) {
+        if (List.of("stale-reads", "lost-writes").contains(expectation.subject())
+                && Limits.exceeded(expectation).isPresent()) {
+            return measure(expectation.subject()) == 0
+                    && run.history().operations().stream().noneMatch(Durability::isBinding);
+        }
         return expectation.demand() instanceof Expectation.Holds
                 && !verdict(expectation.subject()).tested();
     }

@@ -41,8 +41,8 @@ final class RunCommand implements Callable<Integer> {
     private static final String SIMULATOR = "simulator";
     private static final String REAL = "real";
     private static final String NO_FACTS =
-            "Note: the nodes noted no facts, so only what clients saw was judged. Durability, election"
-                    + " safety,\nlost writes, stale reads and elections need facts: see 'Facts' in the"
+            "Note: the nodes noted no facts, so only what clients saw was judged. Invariants, elections"
+                    + " and\nlosses that no read shows need facts: see 'Facts' in the"
                     + " guide 'Bring your own node'.";
 
     @Mixin

@@ -87,6 +87,25 @@ class EarnedNumbersTest {
     }
 
     @Test
+    void noLossIsNoNewsWithoutAWrite() {
+        Ran ran = Ran.of(
+                "run",
+                OWN + "outage-too-long.yaml",
+                "--variant",
+                "base",
+                "--set",
+                "expect={ lost-writes: '= 0' }",
+                "--no-report",
+                "--out",
+                folder.toString());
+
+        assertThat(ran.out())
+                .contains(
+                        "nothing put lost-writes to the test",
+                        "0 lost writes, but nothing put it to the test.");
+    }
+
+    @Test
     void replayExplainsACorrectedNumber() throws Exception {
         Ran.of("run", OWN + "stale-cart.yaml", "--no-report", "--out", folder.toString());
         Path result = folder.resolve("result.json");

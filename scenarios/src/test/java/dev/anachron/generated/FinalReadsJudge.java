@@ -1,10 +1,9 @@
 package dev.anachron.generated;
 
-import dev.anachron.base.Shards;
-
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.generated.Findings.Count;
@@ -102,10 +101,9 @@ final class FinalReadsJudge implements Judge {
     private static List<Operation> lost(Recount object, List<Operation> reads, Result result) {
         Operation last = reads.get(reads.size() - 1);
         Shards.Shard shard = result.setup().cluster().shards().of(object.key());
-boolean everywhere = result.transactions() || result.setup().cluster().service(shard).answers() > 1 || reads.stream()
-                        .map(Operation::servedBy)
-                        .toList()
-                        .containsAll(shard.nodes());
+        boolean everywhere = result.transactions()
+                || result.setup().cluster().service(shard).answers() > 1
+                || reads.stream().map(Operation::servedBy).toList().containsAll(shard.nodes());
         boolean byLeader = !result.run().history().circumstances().leaderless()
                 && FinalReads.isStrong(last, result)
                 && reads.stream().allMatch(read -> read.equals(last) || Changes.before(read, last));

@@ -4,10 +4,13 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.ClientView;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
 import dev.anachron.generated.Findings.Count;
 import dev.anachron.history.Operation;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Stale reads and their staleness are at least those of a {@link Recount}, with and without the trace, and none is invented. */
 final class StalenessJudge implements Judge {
@@ -27,8 +30,11 @@ final class StalenessJudge implements Judge {
                 }
             }
             if (!object.reads().isEmpty()) {
-findings.compared(Count.STALE_READ, object.type(), stale > before);
-}
+                findings.compared(Count.STALE_READ, object.type(), stale > before);
+            }
+        }
+        if (!result.transactions() && !findings.exempts(Exemption.LIES, result.hasLies())) {
+            result.recounted(findings).forEach(object -> atMost(object, result, findings));
         }
         Dossier alone = Dossier.ofClients(ClientView.of(result.run().history()));
         atLeast(stale, "stale-reads", result, alone, findings);
@@ -37,6 +43,34 @@ findings.compared(Count.STALE_READ, object.type(), stale > before);
                 || result.is("strict-serializable", Status.VALID);
         if (oneCopy && Result.measure("stale-reads", alone) > 0) {
             findings.defect("clients saw a stale read in a linearizable run", "");
+        }
+    }
+
+    /** No read can miss a change that began after it. Nor can it miss one that had ended before its own value was written. */
+    private static void atMost(Recount object, Result result, Findings findings) {
+        for (ReadStaleness said : Staleness.of(result.judged().dossier())) {
+            Operation read = said.read();
+            if (said.stale() && read.command().key().equals(object.key())) {
+                List<Operation> sources = object.changes().stream()
+                        .filter(one -> object.type() == Recount.Type.REGISTER
+                                && Changes.argument(one.command())
+                                        .equals(Optional.of(read.value())))
+                        .toList();
+                if (object.changes().stream()
+                        .noneMatch(one -> one.invokedNanos()
+                                        <= read.invokedNanos() - said.staleNanos()
+                                && (sources.isEmpty()
+                                        || sources.stream()
+                                                .anyMatch(source -> !Changes.before(one, source)
+                                                        || source.invokedNanos()
+                                                                <= read.invokedNanos()
+                                                                        - said.staleNanos())))) {
+                    findings.defect(
+                            "staleness is invented",
+                            read.text() + " at " + read.invokedNanos() + " by "
+                                    + said.staleNanos());
+                }
+            }
         }
     }
 

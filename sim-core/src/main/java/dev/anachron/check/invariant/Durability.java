@@ -98,9 +98,9 @@ public final class Durability implements Checker {
             return Verdict.untested("Nothing to judge: no write was acknowledged.");
         }
         return byReads.isComplete()
-                ? Verdict.valid(
-                        "The last reads show every acknowledged write, or one that overwrote it.")
-                : Verdict.untested("Nothing to judge: no node noted that it applied an entry.");
+                ? Verdict.valid("The last reads lack no write that was acknowledged before them.")
+                : Verdict.untested(
+                        "Nothing to judge: no node noted that it applied an entry, and the reads do not show what survived.");
     }
 
     private static Verdict lostByReads(ObservedLosses.Missing first, Dossier part) {

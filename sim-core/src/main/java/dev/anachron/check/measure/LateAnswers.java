@@ -28,6 +28,7 @@ final class LateAnswers {
     /** A wait is unusual from this multiple of the usual latency on. */
     private static final int UNUSUAL = 3;
 
+    private static final int FASTEST = 0;
     private static final int MEDIAN = 50;
     private static final int P90 = 90;
     private static final int ALL_PHASES = -1;
@@ -65,9 +66,16 @@ final class LateAnswers {
         if (first == last && phases.get(first).troubles().isEmpty()) {
             return waitNanos >= Math.max(LONG_NANOS, UNUSUAL * slowNanos(operation));
         }
-        long usualNanos = medianNanos(operation, ALL_PHASES);
-        // A fault that slows all answers down is no outage.
-        long thenNanos = Math.max(medianNanos(operation, first), medianNanos(operation, last));
+        if (waitNanos
+                >= Math.max(LONG_NANOS, UNUSUAL * latencyNanos(operation, ALL_PHASES, FASTEST))) {
+            return true;
+        }
+        long usualNanos = latencyNanos(operation, ALL_PHASES, MEDIAN);
+        // A fault that slows many answers down a little is no outage.
+        int percentile = first == last ? P90 : MEDIAN;
+        long thenNanos = Math.max(
+                latencyNanos(operation, first, percentile),
+                latencyNanos(operation, last, percentile));
         if (thenNanos == 0 && usualNanos == 0) {
             return first != last || waitNanos >= RETRY_NANOS;
         }
@@ -104,19 +112,19 @@ final class LateAnswers {
         return nanos;
     }
 
-    private long medianNanos(Operation like, int phase) {
-        return latencyNanos(like, new Kind(like.isRead(), phase), MEDIAN);
+    private long latencyNanos(Operation like, int phase, int percentile) {
+        return percentileNanos(like, new Kind(like.isRead(), phase), percentile);
     }
 
     /** The latency of the client's slower operations. On links that always lose messages, it includes a few retries. */
     private long slowNanos(Operation like) {
         return Math.max(
-                latencyNanos(like, new Kind(true, ALL_PHASES), P90),
-                latencyNanos(like, new Kind(false, ALL_PHASES), P90));
+                percentileNanos(like, new Kind(true, ALL_PHASES), P90),
+                percentileNanos(like, new Kind(false, ALL_PHASES), P90));
     }
 
     /** A percentile of the operations during which nothing changed; 0 if there is none but this one. */
-    private long latencyNanos(Operation like, Kind kind, int percentile) {
+    private long percentileNanos(Operation like, Kind kind, int percentile) {
         long[] sorted = latencies.computeIfAbsent(kind, this::sortedNanos);
         boolean alone = sorted.length == 1 && sorted[0] == waitNanos(like);
         return sorted.length == 0 || alone

@@ -55,7 +55,9 @@ public record WriteOutage(NodeId client, Interval time) {
                 .toList();
         boolean othersWrote = answered.stream().anyMatch(WriteOutage::writes);
         return answered.stream()
-                .anyMatch(one -> !writes(one) && (!othersWrote || one.client().equals(client)));
+                .anyMatch(one -> !writes(one)
+                        && one.latencyNanos() < LateAnswers.LONG_NANOS
+                        && (!othersWrote || one.client().equals(client)));
     }
 
     private static boolean writes(Operation operation) {

@@ -5,7 +5,6 @@ import dev.anachron.base.Value;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,21 +18,22 @@ import org.jspecify.annotations.Nullable;
 
 /** A set, a list or a text. Each of its items is like a register that is either there or not. */
 final class Elements implements DataType {
-    private static final Comparator<Operation> BY_ANSWER = Comparator.comparingLong(Operation::returnedNanos);
+    private static final Comparator<Operation> BY_ANSWER =
+            Comparator.comparingLong(Operation::returnedNanos);
 
-private final Map<Value, Item> items = new LinkedHashMap<>();
+    private final Map<Value, Item> items = new LinkedHashMap<>();
 
     /** The writes and deletions of the whole object, which may remove any item. */
     private final Writes resets = new Writes();
 
     /** The acknowledged changes, in the order of their answers. */
-private final List<Operation> acknowledged;
+    private final List<Operation> acknowledged;
 
-/** The items that the next read may have wrong. All others were right, and have not changed since. */
-private final List<Item> open = new ArrayList<>();
+    /** The items that the next read may have wrong. All others were right, and have not changed since. */
+    private final List<Item> open = new ArrayList<>();
 
-private final ItemChanges shown = new ItemChanges(this::count);
-private int nextAcknowledged;
+    private final ItemChanges shown = new ItemChanges(this::count);
+    private int nextAcknowledged;
 
     private static final class Item {
         final Writes added = new Writes();
@@ -47,8 +47,8 @@ private int nextAcknowledged;
 
         boolean isOpen;
 
-/** How often the latest value has it. */
-int copies;
+        /** How often the latest value has it. */
+        int copies;
     }
 
     Elements(Accesses accesses) {
@@ -64,14 +64,17 @@ int copies;
                 add(change, value);
             }
         }
-        acknowledged = accesses.changes().stream().filter(Operation::ok).sorted(BY_ANSWER).toList();
+        acknowledged = accesses.changes().stream()
+                .filter(Operation::ok)
+                .sorted(BY_ANSWER)
+                .toList();
     }
 
     private void add(Operation addition, Value value) {
         Item item = item(value);
         item.added.add(addition);
         item.repeats = addition.command() instanceof Command.Append;
-        
+
         if (value instanceof Value.Text word) {
             shown.expect(word);
         }
@@ -95,34 +98,41 @@ int copies;
     }
 
     private void count(Value value, int more) {
-Item item = items.get(value);
-if (item != null) {
-item.copies += more;
-reopen(item);
-}
-}
+        Item item = items.get(value);
+        if (item != null) {
+            item.copies += more;
+            reopen(item);
+        }
+    }
 
-private void reopen(Item item) {
-if (!item.isOpen) {
-item.isOpen = true;
-open.add(item);
-}
-}
+    private void reopen(Item item) {
+        if (!item.isOpen) {
+            item.isOpen = true;
+            open.add(item);
+        }
+    }
 
-@Override
-public @Nullable ObservedRead observe(Operation read) {
-for (int i = nextAcknowledged; i < acknowledged.size() && acknowledged.get(i).returnedNanos() <= read.invokedNanos(); i++) {
-    Value value = itemOf(acknowledged.get(i));
-    (value == null ? items.values() : List.of(item(value))).forEach(this::reopen);
-    // An answer in the same instant binds only its own client, so the next read must look again.
-    nextAcknowledged += acknowledged.get(i).returnedNanos() < read.invokedNanos() ? 1 : 0;
-}
-shown.moveTo(read);
-List<Operation> missed = new ArrayList<>();
-open.removeIf(item -> {
-    item.isOpen = addMissed(item, read, missed) || item.added.hasCallDuring(read) || item.removed.hasCallDuring(read) || resets.hasCallDuring(read);
-    return !item.isOpen;
-});
+    @Override
+    public @Nullable ObservedRead observe(Operation read) {
+        for (int i = nextAcknowledged;
+                i < acknowledged.size()
+                        && acknowledged.get(i).returnedNanos() <= read.invokedNanos();
+                i++) {
+            Value value = itemOf(acknowledged.get(i));
+            (value == null ? items.values() : List.of(item(value))).forEach(this::reopen);
+            // An answer in the same instant binds only its own client, so the next read must look
+            // again.
+            nextAcknowledged += acknowledged.get(i).returnedNanos() < read.invokedNanos() ? 1 : 0;
+        }
+        shown.moveTo(read);
+        List<Operation> missed = new ArrayList<>();
+        open.removeIf(item -> {
+            item.isOpen = addMissed(item, read, missed)
+                    || item.added.hasCallDuring(read)
+                    || item.removed.hasCallDuring(read)
+                    || resets.hasCallDuring(read);
+            return !item.isOpen;
+        });
         // The items do not show whether a read missed a write of the whole object.
         return missed.isEmpty() && !Accesses.isStart(resets.lastToEnd(read.returnedNanos()))
                 ? null
@@ -130,32 +140,37 @@ open.removeIf(item -> {
     }
 
     /** Adds the changes of an item that a read lacks, and returns whether there are any. */
-private boolean addMissed(Item item, Operation read, List<Operation> missed) {
-int before = missed.size();
-if (item.copies == 0 || (item.repeats && item.copies < item.added.size())) {
-    Operation removal = Writes.lastToEnd(item.removed.lastToEnd(read.returnedNanos()), resets.lastToEnd(read.returnedNanos()));
-    List<Operation> due = item.added.between(removal, read);
-    due.sort(BY_ANSWER);
-    missed.addAll(due.subList(Math.min(item.copies, due.size()), due.size()));
-}
-// A word may occur in a text by chance, so it proves nothing there.
-boolean removable = item.removed.size() + resets.size() > 0 && !item.written && !(read.value() instanceof Value.Text);
-Operation addition = item.copies > 0 && removable ? item.added.lastToEnd(read.returnedNanos()) : null;
-if (addition == null) {
-    return missed.size() > before;
-}
-missed.addAll(item.removed.between(addition, read));
-List<Operation> wholes = resets.between(addition, read);
-wholes.stream().filter(one -> !missed.contains(one)).forEach(missed::add);
-return missed.size() > before || !wholes.isEmpty();
-}
+    private boolean addMissed(Item item, Operation read, List<Operation> missed) {
+        int before = missed.size();
+        if (item.copies == 0 || (item.repeats && item.copies < item.added.size())) {
+            Operation removal = Writes.lastToEnd(
+                    item.removed.lastToEnd(read.returnedNanos()),
+                    resets.lastToEnd(read.returnedNanos()));
+            List<Operation> due = item.added.between(removal, read);
+            due.sort(BY_ANSWER);
+            missed.addAll(due.subList(Math.min(item.copies, due.size()), due.size()));
+        }
+        // A word may occur in a text by chance, so it proves nothing there.
+        boolean removable = item.removed.size() + resets.size() > 0
+                && !item.written
+                && !(read.value() instanceof Value.Text);
+        Operation addition =
+                item.copies > 0 && removable ? item.added.lastToEnd(read.returnedNanos()) : null;
+        if (addition == null) {
+            return missed.size() > before;
+        }
+        missed.addAll(item.removed.between(addition, read));
+        List<Operation> wholes = resets.between(addition, read);
+        wholes.stream().filter(one -> !missed.contains(one)).forEach(missed::add);
+        return missed.size() > before || !wholes.isEmpty();
+    }
 
-private List<Operation> missed(Operation read, Collection<Item> candidates) {
-shown.moveTo(read);
-List<Operation> missed = new ArrayList<>();
-candidates.forEach(item -> addMissed(item, read, missed));
-return missed;
-}
+    private List<Operation> missed(Operation read, Collection<Item> candidates) {
+        shown.moveTo(read);
+        List<Operation> missed = new ArrayList<>();
+        candidates.forEach(item -> addMissed(item, read, missed));
+        return missed;
+    }
 
     private boolean mayHaveComeOut(Operation change) {
         return change.command() instanceof Command.Enqueue enqueue
@@ -169,10 +184,13 @@ return missed;
         missed.removeIf(due.negate().or(this::mayHaveComeOut));
         for (int i = 0; i < later.size() && !missed.isEmpty(); i++) {
             Operation other = later.get(i).read();
-            Collection<Item> concerned = resets.size() > 0 ? items.values() : missed.stream().map(Elements::itemOf)
-                    .map(this::item)
-                    .distinct()
-                    .toList();
+            Collection<Item> concerned = resets.size() > 0
+                    ? items.values()
+                    : missed.stream()
+                            .map(Elements::itemOf)
+                            .map(this::item)
+                            .distinct()
+                            .toList();
             Set<Operation> still = new LinkedHashSet<>(missed(other, concerned));
             missed.removeIf(change -> change.precedes(other) && !still.contains(change));
         }

@@ -1,11 +1,11 @@
 package dev.anachron.check.observed;
 
+import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
-import dev.anachron.history.Operation;
-import dev.anachron.base.Value;
-
 import java.util.function.ObjIntConsumer;
 
 /** Reports the items by which each read of a collection differs from the one before. Successive values are mostly alike. */
@@ -23,7 +23,7 @@ final class ItemChanges {
     /** A text does not mark its items, so all its parts count that could be an appended word. */
     void expect(Value.Text word) {
         wordLengths.set(word.content().length());
-firstLetters.set(word.content().charAt(0));
+        firstLetters.set(word.content().charAt(0));
     }
 
     void moveTo(Operation read) {
@@ -44,7 +44,9 @@ firstLetters.set(word.content().charAt(0));
             head++;
         }
         int tail = 0;
-        while (head + tail < shorter && Objects.equals(old.get(old.size() - 1 - tail), next.get(next.size() - 1 - tail))) {
+        while (head + tail < shorter
+                && Objects.equals(
+                        old.get(old.size() - 1 - tail), next.get(next.size() - 1 - tail))) {
             tail++;
         }
         for (int i = head; i < old.size() - tail; i++) {
@@ -67,7 +69,9 @@ firstLetters.set(word.content().charAt(0));
 
     /** Counts those that reach beyond the common beginning. */
     private void countWords(String text, int head, int sign) {
-        for (int length = wordLengths.nextSetBit(0); length > 0; length = wordLengths.nextSetBit(length + 1)) {
+        for (int length = wordLengths.nextSetBit(0);
+                length > 0;
+                length = wordLengths.nextSetBit(length + 1)) {
             for (int end = Math.max(length, head + 1); end <= text.length(); end++) {
                 if (firstLetters.get(text.charAt(end - length))) {
                     counter.accept(new Value.Text(text.substring(end - length, end)), sign);

@@ -7,6 +7,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
 import java.util.ArrayList;
@@ -218,7 +219,7 @@ public final class ObservedLosses {
         return Optional.empty();
     }
 
-    /** Whether the reads would have shown every loss. */
+    /** Whether reads show that nothing is lost. */
     public boolean isComplete() {
         List<ObservedObject> changed = ObservedObject.of(run).stream()
                 .filter(object -> object.acknowledged().findAny().isPresent())
@@ -227,25 +228,40 @@ public final class ObservedLosses {
                 ? changed.stream()
                         .anyMatch(object -> !(object.type() instanceof Register)
                                 && firstFinalRead(object) < object.reads().size())
-                : !changed.isEmpty() && changed.stream().allMatch(this::isConfirmed);
+                : changed.stream().allMatch(this::isConfirmed)
+                        && changed.stream().anyMatch(this::showsSurvivor);
     }
 
-    /** Whether the last read follows all changes and crashes, and no change since a crash can hide a loss. */
+    /** Whether the last read lacks nothing, and follows the last crash. */
     private boolean isConfirmed(ObservedObject object) {
         ObservedRead last = object.reads().isEmpty()
                 ? null
                 : object.reads().get(object.reads().size() - 1);
-        long crashNanos = recovery().lastCrashNanos();
-        long firstFaultNanos = run.timeline().faults().stream()
-                .mapToLong(Span::fromNanos)
-                .min()
-                .orElse(SimTime.NEVER);
         return last != null
                 && last.missed() == 0
-                && last.read().invokedNanos() > crashNanos
-                && object.acknowledged()
-                        .allMatch(one -> one.precedes(last.read())
-                                && (!(object.type() instanceof Register)
-                                        || one.returnedNanos() <= firstFaultNanos));
+                && last.read().invokedNanos() > recovery().lastCrashNanos();
+    }
+
+    /** Whether a read after the last fault shows a write from before it. In a register, the next write would hide a loss. */
+    private boolean showsSurvivor(ObservedObject object) {
+        long faultNanos = Math.max(
+                recovery().lastCrashNanos(),
+                run.timeline().faults().stream()
+                        .mapToLong(Span::fromNanos)
+                        .max()
+                        .orElse(-1));
+        long firstNanos =
+                object.acknowledged().mapToLong(Operation::returnedNanos).min().orElseThrow();
+        Set<Value> earlier = new LinkedHashSet<>();
+        object.acknowledged()
+                .filter(one -> faultNanos <= 0 || one.returnedNanos() <= faultNanos)
+                .forEach(one -> earlier.add(Objects.requireNonNullElse(Effect.of(one), Value.NIL)));
+        return object.reads().stream()
+                .filter(one -> one.missed() == 0)
+                .map(ObservedRead::read)
+                .anyMatch(read -> read.invokedNanos() > Math.max(faultNanos, firstNanos)
+                        && !Value.isEmpty(read.value())
+                        && (!(object.type() instanceof Register)
+                                || earlier.contains(read.value())));
     }
 }

@@ -6,6 +6,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.FaultType;
@@ -116,14 +117,14 @@ final class Recovery {
         Interval since = new Interval(write.returnedNanos(), read.invokedNanos());
         boolean calm = since.nanos() >= OF_NODE_NANOS && isCalm(read, OF_NODE_NANOS);
         if (!node.equals(node(write))) {
-            return calm
-                    && !acknowledges(
-                            node(write), read.invokedNanos() - OF_NODE_NANOS, SimTime.NEVER)
-                    && (crash != null
-                            || (since.overlaps(disturbed)
-                                    && acknowledges(node, since.fromNanos(), since.toNanos())));
+            boolean retired =
+                    !acknowledges(node(write), read.invokedNanos() - OF_NODE_NANOS, SimTime.NEVER);
+            return calm && retired && (crash != null || hasTakenOver(read, write));
         } else if (crash != null) {
             return calm || alone || acknowledges(node, crash.toNanos(), read.invokedNanos());
+        }
+        if (write.command() instanceof Command.Add add && isInSum(add, write, read)) {
+            return true;
         }
         // In a set that merges, a removal concerns only the insertions that its node has.
         boolean mayBeVoid =
@@ -131,6 +132,28 @@ final class Recovery {
         return calm
                 && !mayBeVoid
                 && !new Interval(read.invokedNanos(), read.returnedNanos()).overlaps(someDown);
+    }
+
+    /** Whether the node of a read has taken writes since a fault, or has had the time to catch up after its own restart. */
+    private boolean hasTakenOver(Operation read, Operation write) {
+        Interval since = new Interval(write.returnedNanos(), read.invokedNanos());
+        return (since.overlaps(disturbed)
+                        && acknowledges(node(read), since.fromNanos(), since.toNanos()))
+                || (new Interval(0, read.invokedNanos())
+                                .overlaps(down.getOrDefault(node(read), List.of()))
+                        && since.nanos() >= OF_REPLICAS_NANOS
+                        && isCalm(read, OF_REPLICAS_NANOS));
+    }
+
+    /** Whether a node has applied its own recent addition. Otherwise that could stand in for an older one that is lost. */
+    private boolean isInSum(Command.Add add, Operation addition, Operation read) {
+        return add.answers()
+                ? addition.value() instanceof Value.Int told
+                        && read.value() instanceof Value.Int shown
+                        && add.delta() > 0
+                        && told.number() <= shown.number()
+                        && isCalm(read, OF_NODE_NANOS)
+                : !down.isEmpty() && isCalm(read, OF_NODE_NANOS);
     }
 
     private boolean acknowledges(NodeId node, long afterNanos, long untilNanos) {

@@ -4,9 +4,11 @@ import dev.anachron.base.Value;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -74,17 +76,20 @@ final class Register implements DataType {
             Operation read, List<ObservedRead> later, Predicate<Operation> due) {
         List<Operation> missed = acknowledged.between(lastWriter(read), read);
         missed.removeIf(due.negate());
-        Value previous = read.value();
+        Set<Operation> seen = new LinkedHashSet<>();
         for (int i = 0; i < later.size() && !missed.isEmpty(); i++) {
             Operation other = later.get(i).read();
-            if (!other.value().equals(previous)) {
-                previous = other.value();
-                for (Value value : Accesses.values(other)) {
-                    // A write that began after the read brings nothing back.
-                    Operation shown = lastWriter(value, read);
-                    if (shown != null) {
-                        missed.removeIf(write -> !shown.precedes(write));
-                    }
+            boolean sameNode = Objects.equals(other.servedBy(), read.servedBy());
+            for (Value value : Accesses.values(other)) {
+                Operation shown = lastWriter(value, read);
+                // A write that the same node got during the read brings nothing back.
+                boolean isNew = shown != null
+                        && sameNode
+                        && shown.ok()
+                        && !shown.precedes(read)
+                        && Objects.requireNonNull(byValue.get(value)).size() == 1;
+                if (shown != null && !isNew && seen.add(shown)) {
+                    missed.removeIf(write -> !shown.precedes(write));
                 }
             }
         }

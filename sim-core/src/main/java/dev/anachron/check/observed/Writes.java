@@ -27,15 +27,15 @@ final class Writes {
     }
 
     boolean hasCallDuring(Operation read) {
-return calledBy(read.returnedNanos()) > calledBy(read.invokedNanos());
-}
+        return calledBy(read.returnedNanos()) > calledBy(read.invokedNanos());
+    }
 
-/** The number of changes that were called up to a moment. */
+    /** The number of changes that were called up to a moment. */
     private int calledBy(long nanos) {
-if (all.isEmpty() || all.get(all.size() - 1).change.invokedNanos() <= nanos) {
-return all.size();
-}
-return firstIndex(all, one -> one.change.invokedNanos() > nanos);
+        if (all.isEmpty() || all.get(all.size() - 1).change.invokedNanos() <= nanos) {
+            return all.size();
+        }
+        return firstIndex(all, one -> one.change.invokedNanos() > nanos);
     }
 
     /** Of the changes that were called up to a moment, the one that can have taken effect last. */

@@ -3,6 +3,7 @@ package dev.anachron.check.staleness;
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
@@ -42,24 +43,26 @@ public final class CommitTimes {
      * followed by an earlier one.
      */
     private record Line(List<Commit> commits, boolean inOrder, Map<Value, Version> lastByValue) {
-Line(List<Commit> commits, boolean inOrder) {
-this(commits, inOrder, new LinkedHashMap<>());
-}
+        Line(List<Commit> commits, boolean inOrder) {
+            this(commits, inOrder, new LinkedHashMap<>());
+        }
 
-/** The last version that left a value; NONE if there is none. Only stale reads need the index. */
-Version last(Value value) {
-if (lastByValue.isEmpty()) {
-lastByValue.put(Value.NIL, Version.NONE);
-for (Commit commit : commits) {
-Value left = Effect.of(commit.command());
-if (left != null) { lastByValue.put(left, commit.entry()); }
-}
-}
-return lastByValue.getOrDefault(value, Version.NONE);
-}
-}
+        /** The last version that left a value; NONE if there is none. Only stale reads need the index. */
+        Version last(Value value) {
+            if (lastByValue.isEmpty()) {
+                lastByValue.put(Value.NIL, Version.NONE);
+                for (Commit commit : commits) {
+                    Value left = Effect.of(commit.command());
+                    if (left != null) {
+                        lastByValue.put(left, commit.entry());
+                    }
+                }
+            }
+            return lastByValue.getOrDefault(value, Version.NONE);
+        }
+    }
 
-    private static final Question<CommitTimes> QUESTION = CommitTimes::find;
+    private static final Question<CommitTimes> QUESTION = CommitTimes::new;
 
     private static final Line NOTHING = new Line(List.of(), true);
 
@@ -80,9 +83,20 @@ return lastByValue.getOrDefault(value, Version.NONE);
 
     private final WriteOrder order;
 
-    private CommitTimes(List<Era> eras, WriteOrder order) {
-        this.eras = eras;
-        this.order = order;
+    /** By version, the moment from which it names two writes of one era, and so proves nothing. */
+    private final Map<Version, Long> reusedNanos = new LinkedHashMap<>();
+
+    private CommitTimes(Dossier part) {
+        this.order = WriteOrder.of(part);
+        this.eras = order.leaderless() ? List.of(new Era(0, acknowledged(order))) : eras(part);
+        if (order.leaderless() && !part.timeline().stops().isEmpty()) {
+            for (Noted noted : part.trace().events().noted(Fact.Written.class)) {
+                WriteOrder.Write first = order.find(((Fact.Written) noted.fact()).version());
+                if (first != null && !first.what().equals(noted.fact())) {
+                    reusedNanos.putIfAbsent(first.version(), noted.atNanos());
+                }
+            }
+        }
     }
 
     /** The commits of one shard, or of a cluster without shards. */
@@ -90,15 +104,12 @@ return lastByValue.getOrDefault(value, Version.NONE);
         return part.answer(QUESTION);
     }
 
-    private static CommitTimes find(Dossier part) {
-        WriteOrder order = WriteOrder.of(part);
-        return new CommitTimes(
-                order.leaderless() ? List.of(new Era(0, acknowledged(order))) : eras(part), order);
-    }
-
     private static Map<String, Line> acknowledged(WriteOrder order) {
         Map<String, Line> byKey = new LinkedHashMap<>();
         for (WriteOrder.Write write : order.committed()) {
+            if (wasRefused(write)) {
+                continue;
+            }
             Commit commit = new Commit(write.version(), write.committedNanos(), write.command());
             byKey.computeIfAbsent(
                             write.command().key(), unused -> new Line(new ArrayList<>(), true))
@@ -108,7 +119,15 @@ return lastByValue.getOrDefault(value, Version.NONE);
         return byKey;
     }
 
-    private static List<Era> eras(Dossier part) {
+    private static boolean wasRefused(WriteOrder.Write write) {
+        Value left = write.what().value();
+        return (write.command() instanceof Command.CompareAndSet swap
+                        && !swap.value().equals(left))
+                || (write.command() instanceof Command.PutIfAbsent put
+                        && !put.value().equals(left));
+    }
+
+    private List<Era> eras(Dossier part) {
         List<Era> eras = new ArrayList<>();
         List<Cut> cuts = new ArrayList<>();
         long fromNanos = 0;
@@ -116,7 +135,10 @@ return lastByValue.getOrDefault(value, Version.NONE);
         for (Noted noted : part.trace().events().noted(Fact.Apply.class)) {
             Version entry = ((Fact.Apply) noted.fact()).entry();
             Noted before = first.get(entry);
-            if (before != null && isAnother(before, noted)) {
+            boolean another = before != null && isAnother(before, noted);
+            if (before != null && another && !before.node().equals(noted.node())) {
+                reusedNanos.putIfAbsent(entry, noted.atNanos());
+            } else if (another) {
                 eras.add(new Era(fromNanos, logged(part, first, cuts)));
                 fromNanos = noted.atNanos();
                 cuts.add(new Cut(entry, fromNanos));
@@ -131,11 +153,10 @@ return lastByValue.getOrDefault(value, Version.NONE);
         return eras;
     }
 
-    /** Whether one node applied two commands as the same entry. */
+    /** Whether two commands were applied as the same entry. */
     private static boolean isAnother(Noted one, Noted other) {
-        return one.node().equals(other.node())
-                && !Objects.equals(
-                        ((Fact.Apply) one.fact()).command(), ((Fact.Apply) other.fact()).command());
+        return !Objects.equals(
+                ((Fact.Apply) one.fact()).command(), ((Fact.Apply) other.fact()).command());
     }
 
     private static ByVersion<Noted> before(ByVersion<Noted> all, Version entry) {
@@ -215,13 +236,17 @@ return lastByValue.getOrDefault(value, Version.NONE);
      * counts as one of that write: nobody can tell the difference.
      */
     public List<Commit> missed(Operation read) {
-        if (read.version().equals(Version.NONE) && !read.value().equals(Value.NIL)) {
+        if ((read.version().equals(Version.NONE) && !read.value().equals(Value.NIL))
+                || (!reusedNanos.isEmpty()
+                        && reusedNanos.getOrDefault(read.version(), SimTime.NEVER)
+                                <= read.returnedNanos())) {
             return List.of();
         }
         List<Commit> missed = missed(read, order.seen(read));
-if (missed.isEmpty() || (isInOrder(read) && !read.version().precedes(line(read).last(read.value())))) {
-return missed;
-}
+        if (missed.isEmpty()
+                || (isInOrder(read) && !read.version().precedes(line(read).last(read.value())))) {
+            return missed;
+        }
         for (int i = missed.size() - 1; i >= 0; i--) {
             Version entry = missed.get(i).entry();
             if (read.value().equals(Effect.of(missed.get(i).command()))) {
@@ -236,25 +261,27 @@ return missed;
     }
 
     /** When the first of the writes that a read {@linkplain #missed missed} was committed. */
-long firstNanos(Operation read, List<Commit> missed) {
-return isInOrder(read) ? missed.get(0).atNanos() : missed.stream().mapToLong(Commit::atNanos).min().orElseThrow();
-}
+    long firstNanos(Operation read, List<Commit> missed) {
+        return isInOrder(read)
+                ? missed.get(0).atNanos()
+                : missed.stream().mapToLong(Commit::atNanos).min().orElseThrow();
+    }
 
-private boolean isInOrder(Operation read) {
-return !order.leaderless() && line(read).inOrder();
-}
+    private boolean isInOrder(Operation read) {
+        return !order.leaderless() && line(read).inOrder();
+    }
 
-private Line line(Operation read) {
-int era = eras.size() - 1;
-while (era > 0 && eras.get(era).fromNanos() > read.invokedNanos()) {
-era--;
-}
-return eras.get(era).byKey().getOrDefault(read.command().key(), NOTHING);
-}
+    private Line line(Operation read) {
+        int era = eras.size() - 1;
+        while (era > 0 && eras.get(era).fromNanos() > read.returnedNanos()) {
+            era--;
+        }
+        return eras.get(era).byKey().getOrDefault(read.command().key(), NOTHING);
+    }
 
-private List<Commit> missed(Operation read, Version version) {
-long beforeNanos = read.invokedNanos();
-Line line = line(read);
+    private List<Commit> missed(Operation read, Version version) {
+        long beforeNanos = read.invokedNanos();
+        Line line = line(read);
         List<Commit> commits = line.commits();
         if (order.leaderless()) {
             return missedWithoutLeader(commits, version, beforeNanos);

@@ -82,7 +82,14 @@ public final class Staleness {
     private static ReadStaleness of(ObservedRead least, CommitTimes times) {
         Operation read = least.read();
         List<Commit> missed = times.missed(read);
-        return missed.isEmpty() ? of(least) : new ReadStaleness(read, Math.max(least.staleNanos(), read.invokedNanos() - times.firstNanos(read, missed)), Math.max(least.missed(), missed.size()));
+        return missed.isEmpty()
+                ? of(least)
+                : new ReadStaleness(
+                        read,
+                        Math.max(
+                                least.staleNanos(),
+                                read.invokedNanos() - times.firstNanos(read, missed)),
+                        Math.max(least.missed(), missed.size()));
     }
 
     /** A read of nothing saw the version before all writes. */

@@ -83,8 +83,9 @@ class LogDurabilityTest {
     @Test
     void rolesAloneDoNotShowWhatIsLost() {
         assertThat(verdict("1 n1 leader 1; 2 n2 follower 1"))
-                .isEqualTo(Verdict.untested(
-                        "Nothing to judge: no node noted that it applied an entry."));
+                .isEqualTo(
+                        Verdict.untested(
+                                "Nothing to judge: no node noted that it applied an entry, and the reads do not show what survived."));
     }
 
     /** After a power cut nobody remembers the epoch, and the number of the lost entry is given again. */

@@ -53,11 +53,11 @@ class MeasuresTest {
             """);
 
     /** Without facts, staleness counts from the acknowledgement, and elections are unknown, which is not 0. */
-@ParameterizedTest
-@CsvSource({"elections, NaN", "stale-reads, 2", "staleness.max, 15", "lost-writes, 0"})
-void silentNodesAreMeasuredByTheirAnswers(String name, Double number) {
-assertThat(Double.valueOf(measure(name, HISTORY, TraceText.parse("")))).isEqualTo(number);
-}
+    @ParameterizedTest
+    @CsvSource({"elections, NaN", "stale-reads, 2", "staleness.max, 15", "lost-writes, 0"})
+    void silentNodesAreMeasuredByTheirAnswers(String name, Double number) {
+        assertThat(Double.valueOf(measure(name, HISTORY, TraceText.parse("")))).isEqualTo(number);
+    }
 
     private static double measure(String name, History history, Trace trace) {
         return find(name).measure(new Dossier(history, trace));
@@ -213,7 +213,7 @@ assertThat(Double.valueOf(measure(name, HISTORY, TraceText.parse("")))).isEqualT
     void theWaitForALeaderCountsInBothNumbers() {
         History history = HistoryText.parse("c1 read x → nil [0,50]\nc2 read x → nil [5,10]");
         assertThat(measure("unavailable-for", history, TRACE)).isEqualTo(50);
-assertThat(measure("availability", history, TRACE)).isEqualTo(0.8);
+        assertThat(measure("availability", history, TRACE)).isEqualTo(0.8);
     }
 
     @Test

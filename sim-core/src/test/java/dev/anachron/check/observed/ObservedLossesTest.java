@@ -27,6 +27,9 @@ class ObservedLossesTest {
             its node takes writes    | c1 write y=1 [205,206] from n1; c1 read x → nil [210,211] from n1                                     | 100 n1 crashed; 200 n1 restarted | invalid 1.0
             it comes back            | c1 read x → nil [900,901] from n1; c1 read x → 1 [950,951] from n1                                    | 100 n1 crashed; 200 n1 restarted | valid 0.0
             it is overwritten later  | c1 read x → nil [900,901] from n1; c1 write x=2 [910,911] from n1; c1 read x → 2 [950,951] from n1    | 100 n1 crashed; 200 n1 restarted | invalid 1.0
+            a write overlaps a read  | c2 write x=2 [899,903] from n1; c1 read x → nil [900,901] from n1; c1 read x → 2 [950,951] from n1    | 100 n1 crashed; 200 n1 restarted | invalid 1.0
+            a write hides its fate   | c1 write x=2 [910,911] from n1; c1 read x → 2 [950,951] from n1                                       | 100 n1 crashed; 200 n1 restarted | untested NaN
+            a sum is made up again   | c1 add y=1 → 1 [20,21] from n1; c1 add y=1 → 1 [890,891] from n1; c1 read y → 1 [900,901] from n1     | 100 n1 crashed; 200 n1 restarted | invalid 1.0
             the successor lacks it   | c1 read x → nil [900,901] from n2                                                                     | 100 n1 crashed                   | invalid 1.0
             a replica lags           | c1 read x → nil [900,901] from n2                                                                     |                                  | unknown NaN
             facts show the copy      | c1 read x → nil [900,901] from n2                                                                     | 5 n1 apply 1@1 write x=1         | valid 0.0
