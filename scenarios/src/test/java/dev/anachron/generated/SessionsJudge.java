@@ -7,6 +7,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,6 +77,11 @@ final class SessionsJudge implements Judge {
                             guarantee.text() + " is violated without its operations",
                             verdict.reason());
                 }
+                if (restsOnReusedVersion(result, verdict, proof)) {
+                    findings.defect(
+                            guarantee.text() + " is violated by a reused version",
+                            verdict.reason());
+                }
             } else if (verdict != null && verdict.status() == Status.VALID) {
                 objects.values().stream()
                         .flatMap(object -> object.breaking(guarantee))
@@ -84,6 +90,28 @@ final class SessionsJudge implements Judge {
                                 guarantee.text() + " holds against the values", read.text()));
             }
         }
+    }
+
+    /** One leader cannot have applied a change after another that began when the first had ended. */
+    private static boolean restsOnReusedVersion(
+            Result result, Verdict verdict, List<Operation> proof) {
+        List<Operation> changes = proof.stream()
+                .filter(one -> !one.isRead())
+                .distinct()
+                .sorted(Comparator.comparingInt(Operation::id))
+                .toList();
+        if (result.run().history().circumstances().leaderless()
+                || changes.size() != 2
+                || !verdict.reason().contains("the store applied after")) {
+            return false;
+        }
+        Operation first = changes.get(0);
+        Operation second = changes.get(1);
+        return second.ok()
+                && Changes.before(first, second)
+                && key(first).equals(key(second))
+                && first.version().epoch() == second.version().epoch()
+                && second.version().precedes(first.version());
     }
 
     private static String key(Operation operation) {

@@ -237,6 +237,7 @@ public final class Dependencies {
     private boolean answersTellMore() {
         return knowledge.byStore()
                 && (knowledge.ofSources() != null
+                        || versions.wentBack()
                         || sourcesByStore()
                         || (sumsByStore() && !storeGivesSums()));
     }
@@ -262,7 +263,7 @@ public final class Dependencies {
     /** Whether the store's order of changes gives every answer about counters, lists and sets. */
     boolean storeGivesSums() {
         if (gives == null) {
-            gives = Replay.givesSums(history);
+            gives = !versions.wentBack() && Replay.givesSums(history);
         }
         return gives;
     }
@@ -365,7 +366,7 @@ public final class Dependencies {
         return knowledge.byStore()
                 && !first.version().equals(Version.NONE)
                 && !second.version().equals(Version.NONE)
-                && versions.precedes(first.version(), second.version());
+                && versions.precedes(versions.version(first), versions.version(second));
     }
 
     /** Whether one client made both operations, and the first had ended when it made the second. */

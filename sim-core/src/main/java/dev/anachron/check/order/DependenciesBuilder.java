@@ -151,7 +151,7 @@ final class DependenciesBuilder {
             }
             int number = number(operation.command().key());
             object.add(number);
-            byObject.get(number).add(index, operation);
+            byObject.get(number).add(index, operation, versions.version(operation));
             if (!operation.isRead() && !refused(operation)) {
                 long began = operation.invokedNanos();
                 firstChangeNanos.set(number, Math.min(firstChangeNanos.get(number), began));
@@ -211,7 +211,7 @@ final class DependenciesBuilder {
     /** The change that a read saw whose client knew this one. */
     private int seenAfter(int known, int read) {
         Operation operation = kept.get(read);
-        Version version = kept.get(known).version();
+        Version version = versions.version(kept.get(known));
         boolean older = source[read] == Dependencies.INITIAL
                 || versions.precedes(versions.seen(operation), version);
         if (!older) {
@@ -272,7 +272,7 @@ final class DependenciesBuilder {
         }
         if (!operation.ok() || expected == null) {
             return byStore && operation.ok() && !operation.version().equals(Version.NONE)
-                    ? changes.ofVersion(operation.version())
+                    ? changes.ofVersion(versions.version(operation))
                     : unknown(operation, "It is not known what " + operation.text() + " found.");
         }
         return seen(operation, expected, changes);
@@ -288,7 +288,7 @@ final class DependenciesBuilder {
             return byVersion(operation, value, changes);
         }
         if (byStore && changes.register() && !operation.version().equals(Version.NONE)) {
-            int before = changes.before(operation.version());
+            int before = changes.before(versions.version(operation));
             if (value.equals(before < 0 ? Value.NIL : Effect.of(kept.get(before)))) {
                 return before;
             }
@@ -405,10 +405,10 @@ final class DependenciesBuilder {
             Operation operation = kept.get(i);
             if (change[i]) {
                 changes.get(object.get(i)).add(i);
-                known[i] = known(known[i], operation.version());
+                known[i] = known(known[i], versions.version(operation));
             }
             if (source[i] >= 0 && operation.isRead()) {
-                known[source[i]] = known(known[source[i]], operation.version());
+                known[source[i]] = known(known[source[i]], versions.version(operation));
             }
         }
         StoreOrder order = new StoreOrder(known, storeBefore, storeAfter);

@@ -29,7 +29,7 @@ final class ObjectChanges {
         byValue.put(Value.NIL, Dependencies.INITIAL);
     }
 
-    void add(int index, Operation operation) {
+    void add(int index, Operation operation, Version version) {
         Command command = operation.command();
         boolean refused = command.conditional() && operation.value().equals(Value.of(false));
         boolean whole = command instanceof Command.Write
@@ -50,8 +50,8 @@ final class ObjectChanges {
         if (written != null && byValue.putIfAbsent(written, index) != null) {
             second.putIfAbsent(written, index);
         }
-        if (operation.ok() && !operation.version().equals(Version.NONE)) {
-            byVersion.putIfAbsent(operation.version(), index);
+        if (operation.ok() && !version.equals(Version.NONE)) {
+            byVersion.putIfAbsent(version, index);
         }
     }
 

@@ -33,13 +33,13 @@ public record RepeatedChange(int change, int later, int seen) {
         Set<Version> told = new LinkedHashSet<>();
         for (int change = 0; change < next.length; change++) {
             if (on.isChange(change) && on.operation(change).ok()) {
-                told.add(on.operation(change).version());
+                told.add(versions.version(on.operation(change)));
             }
         }
         List<RepeatedChange> repeats = new ArrayList<>();
         for (int read = 0; read < next.length; read++) {
             int seen = on.operation(read).isRead() ? on.source(read) : Dependencies.NONE;
-            boolean another = told.contains(on.operation(read).version());
+            boolean another = told.contains(versions.version(on.operation(read)));
             if (seen >= 0 && next[seen] >= 0 && !another) {
                 RepeatedChange repeat = new RepeatedChange(seen, next[seen], read);
                 if (repeat.happened(on, versions)) {
@@ -51,11 +51,11 @@ public record RepeatedChange(int change, int later, int seen) {
     }
 
     private boolean happened(Dependencies on, VersionOrder versions) {
-        Version told = on.operation(change).version();
-        Version next = on.operation(later).version();
+        Version told = versions.version(on.operation(change));
+        Version next = versions.version(on.operation(later));
         return !told.equals(Version.NONE)
                 && !next.equals(Version.NONE)
                 && versions.precedes(told, next)
-                && versions.precedes(next, on.operation(seen).version());
+                && versions.precedes(next, versions.version(on.operation(seen)));
     }
 }

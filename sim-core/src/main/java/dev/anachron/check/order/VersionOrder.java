@@ -6,6 +6,9 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.history.Operation;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 /**
  * The order in which a store keeps the changes of an object, by their versions: the
  * <i>WriteOrder</i> of Terry and others (1994). All checkers of models use it.
@@ -26,6 +29,7 @@ public final class VersionOrder {
 
     private final boolean leaderless;
     private final Deletions deletions = new Deletions();
+    private final Map<Integer, Version> separated = new LinkedHashMap<>();
 
     private VersionOrder(boolean leaderless) {
         this.leaderless = leaderless;
@@ -54,7 +58,22 @@ public final class VersionOrder {
                         operation.returnedNanos());
             }
         }
+        if (!order.leaderless) {
+            order.separated.putAll(LogGenerations.separate(run.history()));
+        }
         return order;
+    }
+
+    /** Whether a log lost entries and used their versions again. */
+    boolean wentBack() {
+        return !separated.isEmpty();
+    }
+
+    /** An operation's version for comparisons, not for messages; see {@link LogGenerations}. */
+    Version version(Operation operation) {
+        return wentBack()
+                ? separated.getOrDefault(operation.id(), operation.version())
+                : operation.version();
     }
 
     boolean leaderless() {
@@ -68,11 +87,11 @@ public final class VersionOrder {
 
     /** The version that a read returned; see {@link Deletions}. */
     public Version seen(Operation read) {
-        return deletions.seen(read, this::precedes);
+        return wentBack() ? version(read) : deletions.seen(read, this::precedes);
     }
 
     /** The version that a read returned if its client knew this one; see {@link Deletions}. */
     public Version seenAfter(Version known, Operation read) {
-        return deletions.seenAfter(known, read, this::precedes);
+        return wentBack() ? version(read) : deletions.seenAfter(known, read, this::precedes);
     }
 }
