@@ -389,10 +389,10 @@ public record Judged(
     }
 
     private boolean untested(Expectation expectation) {
-        if (List.of("stale-reads", "lost-writes").contains(expectation.subject())
-                && Limits.exceeded(expectation).isPresent()) {
+        if (List.of("stale-reads", "lost-writes").contains(expectation.subject())) {
             return measure(expectation.subject()) == 0
-                    && run.history().operations().stream().noneMatch(Durability::isBinding);
+                    && run.history().operations().stream().noneMatch(Durability::isBinding)
+                    && Limits.exceeded(expectation).isPresent();
         }
         return expectation.demand() instanceof Expectation.Holds
                 && !verdict(expectation.subject()).tested();

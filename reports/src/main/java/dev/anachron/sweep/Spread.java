@@ -61,6 +61,8 @@ public final class Spread {
     public double percentile(double percent) {
         if (count() == 0) {
             return Double.NaN;
+        } else if (least == most) {
+            return least;
         }
         double number = histogram.getValueAtPercentile(percent) / UNITS_IN_ONE;
         return Math.max(least, Math.min(most, number));

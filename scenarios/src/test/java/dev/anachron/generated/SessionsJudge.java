@@ -40,7 +40,8 @@ final class SessionsJudge implements Judge {
                     after && second.ok() && second.isRead() && key(first).equals(key(second));
             return switch (this) {
                 // A conditional command that is refused has only read its object.
-case MONOTONIC_READS -> readAfter && (first.isRead() || first.value().equals(Value.of(false)));
+                case MONOTONIC_READS ->
+                    readAfter && (first.isRead() || first.value().equals(Value.of(false)));
                 case READ_YOUR_WRITES -> readAfter && Changes.possible(first);
                 case MONOTONIC_WRITES ->
                     after && Changes.possible(first) && Changes.possible(second);

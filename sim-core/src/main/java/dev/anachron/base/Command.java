@@ -1,6 +1,8 @@
 package dev.anachron.base;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -604,11 +606,12 @@ public sealed interface Command extends Described
         /** All objects that it names: {@code a b r*}. */
         @Override
         public String key() {
-            return statements.stream()
-                    .map(Statement::target)
-                    .filter(target -> !target.isEmpty())
-                    .distinct()
-                    .collect(Collectors.joining(" "));
+            Set<String> targets = new LinkedHashSet<>();
+            for (Statement statement : statements) {
+                targets.add(statement.target());
+            }
+            targets.remove("");
+            return String.join(" ", targets);
         }
 
         @Override

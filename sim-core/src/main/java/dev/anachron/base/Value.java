@@ -182,6 +182,31 @@ public sealed interface Value extends Described {
             to.value(quoted(content));
         }
 
+        /** Compares the quoted texts, which mostly needs no quoting. */
+        private int compareQuoted(Text other) {
+            int at = 0;
+            while (at < content.length()
+                    && at < other.content.length()
+                    && content.charAt(at) == other.content.charAt(at)) {
+                at++;
+            }
+            int order = quotedAt(at) - other.quotedAt(at);
+            return order != 0 || at == content.length()
+                    ? order
+                    : quoted(content).compareTo(quoted(other.content));
+        }
+
+        /** The first character that quoting writes for a place. */
+        private char quotedAt(int at) {
+            if (at == content.length()) {
+                return '"';
+            }
+            char letter = content.charAt(at);
+            return letter == '"' || letter == '\n' || letter == '\r' || letter == '\t'
+                    ? '\\'
+                    : letter;
+        }
+
         /** The text on one line, quoted as in EDN and JSON. */
         public static String quoted(String text) {
             return '"'
@@ -261,6 +286,9 @@ public sealed interface Value extends Described {
         private static int compare(Value one, Value other) {
             if (one instanceof Int first) {
                 return other instanceof Int second ? Long.compare(first.number, second.number) : -1;
+            }
+            if (one instanceof Text first && other instanceof Text second) {
+                return first.compareQuoted(second);
             }
             return other instanceof Int ? 1 : one.text().compareTo(other.text());
         }

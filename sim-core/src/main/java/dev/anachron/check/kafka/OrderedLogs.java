@@ -5,6 +5,7 @@ import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
+import dev.anachron.history.Operation;
 
 /** The promise of Maelstrom's workload {@code kafka}; {@link LogAnomalies} has its rules. */
 public final class OrderedLogs implements Checker {
@@ -20,7 +21,13 @@ public final class OrderedLogs implements Checker {
 
     @Override
     public boolean concerns(History history) {
-        return history.operations().stream().anyMatch(one -> one.command() instanceof LogRequest);
+        for (Operation operation : history.operations()) {
+            // A test for an interface is slow, and a sweep asks this of every run.
+            if (!operation.isRead() && operation.command() instanceof LogRequest) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

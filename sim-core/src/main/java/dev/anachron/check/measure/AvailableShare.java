@@ -36,7 +36,7 @@ public final class AvailableShare {
             return;
         }
         List<Change> changes = new ArrayList<>();
-        Outages.byClient(run.history().operations()).forEach((client, operations) -> {
+        run.answer(Outages.OPERATIONS).forEach((client, operations) -> {
             if (clients.test(client)) {
                 List<Interval> own = outages.getOrDefault(client, List.of());
                 List<Interval> counted = activeTimes(operations, Phases.of(run), Ends.ofRun(run));

@@ -47,7 +47,7 @@ final class ClientOutages {
         this.recorded = part.clientsOnly();
         for (Operation operation : operations) {
             int at = phases.at(operation.invokedNanos());
-            if (operation.ok() && !answered.get(at) && at == phases.at(operation.returnedNanos())) {
+            if (operation.ok() && !answered.get(at) && phases.isWithinOne(operation)) {
                 answered.set(at);
                 harmless.addAll(phases.get(at).troubles());
             }

@@ -7,6 +7,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Statement;
 import dev.anachron.history.Operation;
 
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,22 +65,22 @@ final class LateAnswers {
         int first = phases.at(operation.invokedNanos());
         int last = phases.at(operation.returnedNanos());
         if (first == last && phases.get(first).troubles().isEmpty()) {
-            return waitNanos >= Math.max(LONG_NANOS, UNUSUAL * slowNanos(operation));
+            return waitNanos >= LONG_NANOS && waitNanos >= UNUSUAL * slowNanos(operation);
         }
-        if (waitNanos
-                >= Math.max(LONG_NANOS, UNUSUAL * latencyNanos(operation, ALL_PHASES, FASTEST))) {
+        if (waitNanos >= LONG_NANOS
+                && waitNanos >= UNUSUAL * latencyNanos(operation, ALL_PHASES, FASTEST)) {
             return true;
         }
-        long usualNanos = latencyNanos(operation, ALL_PHASES, MEDIAN);
+
         // A fault that slows many answers down a little is no outage.
         int percentile = first == last ? P90 : MEDIAN;
         long thenNanos = Math.max(
                 latencyNanos(operation, first, percentile),
                 latencyNanos(operation, last, percentile));
-        if (thenNanos == 0 && usualNanos == 0) {
-            return first != last || waitNanos >= RETRY_NANOS;
-        }
-        return waitNanos >= UNUSUAL * (thenNanos > 0 ? thenNanos : usualNanos);
+        long usualNanos = thenNanos > 0 ? thenNanos : latencyNanos(operation, ALL_PHASES, MEDIAN);
+        return usualNanos > 0
+                ? waitNanos >= UNUSUAL * usualNanos
+                : first != last || waitNanos >= RETRY_NANOS;
     }
 
     /** The part of a wait that counts. Around a short fault, a client waits for its own next retry rather than for the store. */
@@ -90,13 +91,14 @@ final class LateAnswers {
         Interval troubled = new Interval(
                 first.troubles().isEmpty() ? first.toNanos() : whole.fromNanos(),
                 last.troubles().isEmpty() ? last.fromNanos() : whole.toNanos());
-        boolean brief = troubled.nanos() > 0 && troubled.nanos() < LONG_NANOS;
-        return operation.ok()
-                        && brief
-                        && whole.nanos() < TIMEOUT_NANOS
-                        && whole.nanos() - troubled.nanos()
-                                <= Math.max(RETRY_NANOS, UNUSUAL * slowNanos(operation))
-                        && phases.get(phases.at(troubled.toNanos() - 1)).hasFault()
+        boolean briefFault = operation.ok()
+                && whole.nanos() < TIMEOUT_NANOS
+                && troubled.nanos() > 0
+                && troubled.nanos() < LONG_NANOS
+                && phases.get(phases.at(troubled.toNanos() - 1)).hasFault();
+        long restNanos = whole.nanos() - troubled.nanos();
+        return briefFault
+                        && (restNanos <= RETRY_NANOS || restNanos <= UNUSUAL * slowNanos(operation))
                 ? troubled
                 : whole;
     }
@@ -136,16 +138,16 @@ final class LateAnswers {
         long fromNanos = kind.phase == ALL_PHASES ? 0 : phases.get(kind.phase).fromNanos();
         long toNanos =
                 kind.phase == ALL_PHASES ? endNanos : phases.get(kind.phase).toNanos();
-        return operations
-                .subList(
-                        BinarySearch.firstIndex(operations, one -> one.invokedNanos() >= fromNanos),
-                        BinarySearch.firstIndex(operations, one -> one.invokedNanos() > toNanos))
-                .stream()
-                .filter(one -> one.ok()
-                        && one.isRead() == kind.read
-                        && phases.at(one.invokedNanos()) == phases.at(one.returnedNanos()))
-                .mapToLong(this::waitNanos)
-                .sorted()
-                .toArray();
+        int first = BinarySearch.firstIndex(operations, one -> one.invokedNanos() >= fromNanos);
+        int end = BinarySearch.firstIndex(operations, one -> one.invokedNanos() > toNanos);
+        long[] nanos = new long[end - first];
+        int count = 0;
+        for (Operation one : operations.subList(first, end)) {
+            if (one.ok() && one.isRead() == kind.read && phases.isWithinOne(one)) {
+                nanos[count++] = waitNanos(one);
+            }
+        }
+        Arrays.sort(nanos, 0, count);
+        return Arrays.copyOf(nanos, count);
     }
 }

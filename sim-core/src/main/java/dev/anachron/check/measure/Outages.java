@@ -19,11 +19,14 @@ import java.util.Map;
 public final class Outages {
     private static final Question<Outages> QUESTION = Outages::new;
 
+    static final Question<Map<NodeId, List<Operation>>> OPERATIONS =
+            run -> byClient(run.history().operations());
+
     private final Map<NodeId, List<Interval>> byClient = new LinkedHashMap<>();
 
     private Outages(Dossier run) {
         if (run.parts().size() == 1) {
-            byClient.putAll(among(run.history().operations(), run));
+            byClient.putAll(among(run.answer(OPERATIONS), run));
         } else {
             run.parts()
                     .forEach(part -> of(part).byClient
@@ -43,9 +46,9 @@ public final class Outages {
     }
 
     /** The outages of one shard, as far as some of its operations show them. */
-    static Map<NodeId, List<Interval>> among(List<Operation> operations, Dossier part) {
+    static Map<NodeId, List<Interval>> among(Map<NodeId, List<Operation>> asked, Dossier part) {
         List<Interval> down = part.timeline().timesWithout(part.shard().nodes(), Ends.ofRun(part));
-        Map<NodeId, List<Operation>> asked = byClient(operations);
+
         long lastAnsweredNanos = -1;
         for (List<Operation> own : asked.values()) {
             // A client with a single operation is idle, and must not shorten the outages of others.

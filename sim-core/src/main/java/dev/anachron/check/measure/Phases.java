@@ -4,6 +4,7 @@ import dev.anachron.base.BinarySearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
+import dev.anachron.history.Operation;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -24,6 +25,10 @@ final class Phases {
     private final List<Change> changes = new ArrayList<>();
     private final Set<Trouble> troubles = new LinkedHashSet<>();
     private int elections;
+
+    /** The phase that was looked up last, since most operations are in that of the one before. */
+    private int latest;
+
     private long sinceNanos;
 
     /** A condition that may keep the store from answering. */
@@ -130,7 +135,17 @@ final class Phases {
 
     /** The number of the phase at a moment. */
     int at(long nanos) {
-        return Math.min(
-                all.size() - 1, BinarySearch.firstIndex(all, phase -> phase.toNanos() > nanos));
+        int found = latest;
+        if (nanos < all.get(found).fromNanos() || nanos >= all.get(found).toNanos()) {
+            found = Math.min(
+                    all.size() - 1, BinarySearch.firstIndex(all, phase -> phase.toNanos() > nanos));
+            latest = found;
+        }
+        return found;
+    }
+
+    /** Whether nothing changed during an operation. */
+    boolean isWithinOne(Operation operation) {
+        return at(operation.invokedNanos()) == at(operation.returnedNanos());
     }
 }

@@ -33,7 +33,10 @@ public record WriteOutage(NodeId client, Interval time) {
         List<Operation> all = part.history().operations().stream()
                 .filter(one -> !one.command().locks())
                 .toList();
-        return Outages.among(all.stream().filter(WriteOutage::writes).toList(), part)
+        return Outages.among(
+                        Outages.byClient(
+                                all.stream().filter(WriteOutage::writes).toList()),
+                        part)
                 .entrySet()
                 .stream()
                 .flatMap(client -> client.getValue().stream()

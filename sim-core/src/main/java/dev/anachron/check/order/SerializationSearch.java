@@ -264,7 +264,11 @@ final class SerializationSearch {
             }
         }
         found.sort((one, other) -> Integer.compare(urgency[one], urgency[other]));
-        return found.stream().mapToInt(i -> i).toArray();
+        int[] sorted = new int[found.size()];
+        for (int i = 0; i < sorted.length; i++) {
+            sorted[i] = found.get(i);
+        }
+        return sorted;
     }
 
     private void hurry(List<Integer> changes, int waiting, Value wanted) {

@@ -300,7 +300,7 @@ final class UniqueItems {
                 return false;
             }
             for (int i = 0; i < later.length; i++) {
-                if (i == one || later[i].get(one)) {
+                if ((i == one || later[i].get(one)) && !later[i].get(other)) {
                     later[i].or(later[other]);
                     later[i].set(other);
                 }
