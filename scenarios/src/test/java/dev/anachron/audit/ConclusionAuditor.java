@@ -59,6 +59,11 @@ final class ConclusionAuditor {
                     && operations.stream()
                             .noneMatch(one -> one.ok()
                                     && one.client().equals(outage.client())
+                                    && (!trace.shards().divided()
+                                            || trace.shards()
+                                                    .of(one.command().key())
+                                                    .name()
+                                                    .equals(outage.shard()))
                                     && one.invokedNanos() > outage.fromNanos()
                                     && one.returnedNanos() < outage.atNanos());
         } else if (claim instanceof Conclusion.Elections elections) {

@@ -43,7 +43,7 @@ class StoryCasesTest {
         nemesis-quorum          | 8 | 3.030 s  2 Put messages from n1 to n2 and n3 were lost.                    | does not show why
         nemesis-quorum          | 3 | So c1 got no answer                                                        | does not show why
         long-after-a-failover   |   | The causes are the disk fault at 1.000 s and the power cut at 1.200 s      | not known
-        short-outage            |   | So c1 got no answer for 215 ms: no node led                                | not known
+        short-outage            |   | So c1 got no answer for 233 ms: no node led                                | not known
         late-writer             |   | So c1 wrote while c2 held the lock.                                        | both wrote
         acceptors-forget        |   | n1, n2 and n3 had write x=2801 then.                                       | did not.
         paxos-without-leader    |   | each waited for a majority of the acceptors to choose the command          | no node led

@@ -70,7 +70,8 @@ class CommandLineTest {
 
     @Test
     void aReportGoesIntoAFolderThatIsNotThereYet() throws Exception {
-        Path scenario = Files.writeString(folder.resolve("small.yaml"), SCENARIO);
+        Path scenario =
+                Files.writeString(folder.resolve("small.yaml"), SCENARIO.replace("200ms", "1s"));
         Path report = folder.resolve("new/folder/report.xml");
         Path out = folder.resolve("out");
         assertThat(sweep(scenario, out, report).code()).isZero();

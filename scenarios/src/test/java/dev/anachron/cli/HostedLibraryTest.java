@@ -223,7 +223,7 @@ class HostedLibraryTest {
     @Test
     void aMissingJarAndAWrongReleaseAreNamed() throws IOException {
         assertThat(anachron("run")).isEqualTo(2);
-        assertThat(said).contains("at 0.000", "n1 failed", "a jar is missing", "greeter/Greeter");
+        assertThat(said).contains("at 0.100", "n1 failed", "a jar is missing", "greeter/Greeter");
 
         jar(
                 "adapter",

@@ -37,11 +37,9 @@ final class SessionsJudge implements Judge {
         boolean relates(Operation first, Operation second) {
             boolean after = Changes.inSession(first, second);
             boolean readAfter =
-                    after && second.ok() && second.isRead() && key(first).equals(key(second));
+                    after && second.ok() && reads(second) && key(first).equals(key(second));
             return switch (this) {
-                // A conditional command that is refused has only read its object.
-                case MONOTONIC_READS ->
-                    readAfter && (first.isRead() || first.value().equals(Value.of(false)));
+                case MONOTONIC_READS -> readAfter && reads(first);
                 case READ_YOUR_WRITES -> readAfter && Changes.possible(first);
                 case MONOTONIC_WRITES ->
                     after && Changes.possible(first) && Changes.possible(second);
@@ -114,6 +112,11 @@ final class SessionsJudge implements Judge {
                 && key(first).equals(key(second))
                 && first.version().epoch() == second.version().epoch()
                 && second.version().precedes(first.version());
+    }
+
+    /** A conditional command that is refused has only read its object. */
+    private static boolean reads(Operation operation) {
+        return operation.isRead() || operation.value().equals(Value.of(false));
     }
 
     private static String key(Operation operation) {

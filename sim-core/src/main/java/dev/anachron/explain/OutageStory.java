@@ -1,7 +1,9 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.measure.Outages;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -218,6 +220,19 @@ final class OutageStory {
         return told;
     }
 
+    /** A story of transactions covers all shards, of which only one may have been silent. */
+    private String shard(NodeId client) {
+        return story.part.parts().stream()
+                .filter(part -> Outages.of(part)
+                        .byClient()
+                        .getOrDefault(client, List.of())
+                        .contains(new Interval(fromNanos, toNanos)))
+                .findFirst()
+                .orElse(story.part)
+                .shard()
+                .name();
+    }
+
     private Conclusion outage(NodeId client, List<Path> seen) {
         long healedNanos = story.strikes(fromNanos, toNanos).stream()
                 .mapToLong(Span::toNanos)
@@ -227,7 +242,7 @@ final class OutageStory {
                 toNanos,
                 fromNanos,
                 client,
-                story.part.shard().name(),
+                shard(client),
                 seen,
                 healedNanos >= fromNanos && healedNanos <= toNanos ? healedNanos : SimTime.NEVER,
                 toNanos >= story.trace().endNanos()

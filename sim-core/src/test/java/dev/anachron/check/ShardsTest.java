@@ -88,7 +88,7 @@ class ShardsTest {
     @CsvSource(delimiter = '|', textBlock = """
         election-safety  | 1 n1 leader 1; 2 n3 leader 2; 3 n4 leader 2                    | | Shard s2: n4 became leader in term 2 at 0.003 s, but n3 had become leader in that term at 0.002 s.
         log-matching     | 1 n1 append 1@1 a; 2 n3 append 1@1 b; 3 n2 append 1@1 c; 4 n4 append 1@1 d | | Shard s1: In the log of n2 (at 0.003 s) 1@1 is "c", in that of n1 (at 0.001 s) "a". Shard s2: In the log of n4 (at 0.004 s) 1@1 is "d", in that of n3 (at 0.002 s) "b".
-        durability       | 1 n3 apply 1@1 write y=1; 2 n4 apply 1@2 write y=2; 3 n1 apply 1@1 write x=1 | c1 write x=1 [0,5] v1@1 from n1; c1 write y=1 [6,9] v1@1 from n3 | Shard s2: c1 write y=1 was acknowledged at 0.009 s as entry 1@1, but n4, whose log the others follow in the end, does not have it.
+        durability       | 1 n3 apply 1@1 write y=1; 2 n4 apply 1@2 write y=2; 3 n1 apply 1@1 write x=1 | c1 write x=1 [0,5] v1@1 from n1; c1 write y=1 [6,9] v1@1 from n3 | Shard s2: c1 write y=1 was acknowledged at 0.009 s as entry 1@1, but n4, whose log the others follow in the end, does not have it. It survives only on n3.
         read-your-writes | 1 n3 apply 9@1 write y=1; 2 n1 apply 1@1 write x=1 | c1 write x=1 [0,5] v1@1 from n1; c1 write y=1 [6,9] v9@1 from n3; c1 read x → 1 [10,11] v1@1 from n1; c1 read y → nil [12,13] from n4 | Shard s2: c1 read y → nil (from n4) at 0.012 s, after c1's write y=1 (version 9@1, from n3) at 0.009 s.
         """)
     void aBreachIsToldOfItsShard(String promise, String trace, String operations, String reason) {

@@ -122,7 +122,7 @@ class ChartsTest {
         assertThat(small("availability").text())
                 .startsWith("""
                         title: Availability · base
-                        subtitle: at worst 0 %, at 2.6 s
+                        subtitle: at worst 0 %, at 2.6 s; reads were answered, but no write of c1 for 4.5 s from 2.500 s
                         """)
                 .contains(
                         "  2.2 100\n  2.4 50\n  2.6 0\n  2.8 0\n  3 0\n  3.2 0\n  3.4 50\n  3.6 100\n")
