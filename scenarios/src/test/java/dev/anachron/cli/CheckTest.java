@@ -152,7 +152,7 @@ class CheckTest {
     }
 
     @Test
-    void twoChangesThatLookAlikeAreToldApart() throws IOException {
+    void withoutAWriteAfterAReadEqualValuesLeaveNoDoubt() throws IOException {
         Ran ran = check("""
                 {:process 0 :type :invoke :f :write :value 1}
                 {:process 0 :type :ok :f :write :value 1}
@@ -163,7 +163,7 @@ class CheckTest {
                 {:process 1 :type :invoke :f :read :value nil}
                 {:process 1 :type :ok :f :read :value nil}
                 """, "--level", "writes-follow-reads");
-        assertThat(ran.out() + ran.err()).contains("p0 write x=1, done by 0.001 s or by 0.003 s");
+        assertThat(ran.out() + ran.err()).contains("writes-follow-reads holds, untested");
     }
 
     @Test

@@ -42,7 +42,7 @@ class ClientJudgementTest {
             insert 1 0 1, insert 2 2 3, set 1 4 5, set 2 6 7    | 1   | 1   | 0
             insert 1 0 1                                        | NaN | NaN | NaN
             add 1 0 1, add 1 2 3, add 1 4 5, read 1 6 7         | 1   | 3   | 2
-            add 1 0 1, add 5 2 3, read 1 6 7                    | 1   | 3   | NaN
+            add 1 0 1, add 5 2 3, read 1 6 7                    | 1   | 3   | 1
             """)
     void measuresFollowFromValuesAndTimes(String text, double stale, double millis, double lost) {
         List<Operation> operations = new ArrayList<>();

@@ -81,7 +81,7 @@ class CatalogueOutagesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             redis-7816      | min-replicas       | 9s    | The violation happens without any fault, too: the partition is not needed for it.
-            broken-promises | causal-convergence | 3500ms | The violation happens without any fault, too. Yet it disappears if only the jam is left out.
+            broken-promises | causal-convergence | 1500ms | The violation happens without any fault, too. Yet it disappears if only the jam is left out.
             """)
     void noFaultIsToBlameForWhatIsWorseWithoutIt(
             String name, String variant, String limit, String told) throws Exception {

@@ -48,6 +48,9 @@ final class Recovery {
     /** By node, the times at which it acknowledged changes, in order. */
     private final Map<NodeId, List<Long>> acknowledgements = new LinkedHashMap<>();
 
+    /** By object, the calls of the reads that missed nothing, in order. */
+    private final Map<String, List<Long>> freshReads = new LinkedHashMap<>();
+
     Recovery(Dossier run) {
         this.run = run;
         List<Interval> times = new ArrayList<>();
@@ -119,7 +122,10 @@ final class Recovery {
         if (!node.equals(node(write))) {
             boolean retired =
                     !acknowledges(node(write), read.invokedNanos() - OF_NODE_NANOS, SimTime.NEVER);
-            return calm && retired && (crash != null || hasTakenOver(read, write));
+            return calm
+                    && retired
+                    && (crash != null || hasTakenOver(read, write))
+                    && !isShownElsewhere(read);
         } else if (crash != null) {
             return calm || alone || acknowledges(node, crash.toNanos(), read.invokedNanos());
         }
@@ -132,6 +138,21 @@ final class Recovery {
         return calm
                 && !mayBeVoid
                 && !new Interval(read.invokedNanos(), read.returnedNanos()).overlaps(someDown);
+    }
+
+    /** Whether another read of the object has just lacked nothing, as on the other side of a split brain. */
+    private boolean isShownElsewhere(Operation read) {
+        return hasAny(
+                freshReads.computeIfAbsent(read.command().key(), this::freshReadsOf),
+                read.invokedNanos() - OF_NODE_NANOS,
+                read.invokedNanos());
+    }
+
+    private List<Long> freshReadsOf(String key) {
+        return ObservedStaleness.of(run).stream()
+                .filter(one -> one.missed() == 0 && one.read().command().key().equals(key))
+                .map(one -> one.read().invokedNanos())
+                .toList();
     }
 
     /** Whether the node of a read has taken writes since a fault, or has had the time to catch up after its own restart. */
@@ -157,7 +178,10 @@ final class Recovery {
     }
 
     private boolean acknowledges(NodeId node, long afterNanos, long untilNanos) {
-        List<Long> times = acknowledgements.getOrDefault(node, List.of());
+        return hasAny(acknowledgements.getOrDefault(node, List.of()), afterNanos, untilNanos);
+    }
+
+    private static boolean hasAny(List<Long> times, long afterNanos, long untilNanos) {
         int first = firstIndex(times, nanos -> nanos > afterNanos);
         return first < times.size() && times.get(first) <= untilNanos;
     }

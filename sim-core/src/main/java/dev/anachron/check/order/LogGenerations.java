@@ -71,11 +71,9 @@ final class LogGenerations {
     private static boolean mayGoBack(History history) {
         Map<String, List<Operation>> logs = new LinkedHashMap<>();
         for (Operation change : history.operations()) {
-            if (!changes(change)) {
-                continue;
-            } else if (!change.ok()) {
+            if (changes(change) && !change.ok()) {
                 return true;
-            } else if (hasVersion(change)) {
+            } else if (changes(change) && hasVersion(change)) {
                 List<Operation> log =
                         logs.computeIfAbsent(change.command().key(), unused -> new ArrayList<>());
                 int at = log.size();
@@ -144,6 +142,13 @@ final class LogGenerations {
             if (entry == null || entry.version().equals(answer.version())) {
                 return place(sources.get(0), answer);
             }
+        }
+        // Only reads show the version of a change that had no answer.
+        if (answer.isRead()
+                && !lastUse.containsKey(answer.version())
+                && answer.invokedNanos() <= lastFaultNanos) {
+            ofEpoch(answer).add(answer);
+            ofNode(answer).add(answer);
         }
         return lastUse.getOrDefault(answer.version(), generation);
     }

@@ -305,7 +305,7 @@ public final class CommitTimes {
                 .findFirst()
                 .orElse(-1);
         return commits.stream()
-                .filter(commit -> commit.atNanos() < beforeNanos)
+                .filter(commit -> commit.atNanos() < beforeNanos && commit.atNanos() >= seenNanos)
                 .filter(commit -> (seenNanos < 0 || commit.entry().epoch() == version.epoch())
                         ? version.precedes(commit.entry())
                         : commit.atNanos() > seenNanos)

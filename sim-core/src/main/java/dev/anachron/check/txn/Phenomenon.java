@@ -40,6 +40,7 @@ enum Phenomenon {
     /** Whether a level forbids it, by itself or by a weaker one. */
     boolean violates(String level) {
         return breaks.contains(level)
-                || breaks.stream().anyMatch(Isolation.MAP.implied(level)::contains);
+                || breaks.stream()
+                        .anyMatch(weaker -> Isolation.MAP.implied(level).contains(weaker));
     }
 }

@@ -31,6 +31,7 @@ class ObservedLossesTest {
             a write hides its fate   | c1 write x=2 [910,911] from n1; c1 read x → 2 [950,951] from n1                                       | 100 n1 crashed; 200 n1 restarted | untested NaN
             a sum is made up again   | c1 add y=1 → 1 [20,21] from n1; c1 add y=1 → 1 [890,891] from n1; c1 read y → 1 [900,901] from n1     | 100 n1 crashed; 200 n1 restarted | invalid 1.0
             the successor lacks it   | c1 read x → nil [900,901] from n2                                                                     | 100 n1 crashed                   | invalid 1.0
+            two nodes lead           | c1 read x → 1 [1800,1801] from n1; c2 read x → nil [1900,1901] from n2                                | 1 n2 crashed; 200 n2 restarted   | unknown NaN
             a replica lags           | c1 read x → nil [900,901] from n2                                                                     |                                  | unknown NaN
             facts show the copy      | c1 read x → nil [900,901] from n2                                                                     | 5 n1 apply 1@1 write x=1         | valid 0.0
             facts deny the loss      | c1 read x → nil [900,901] from n1                                                                     | 5 n1 apply 1@1 write x=1         | invalid 1.0
