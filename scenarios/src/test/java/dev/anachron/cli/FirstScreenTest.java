@@ -28,7 +28,7 @@ class FirstScreenTest {
             gc-pause-lock    | 1 lost update                 | c1 gets the lock; c2 gets the lock; c2 writes 9 at storage; c1 writes 9 at storage too late!
             write-skew       | 1 transaction not isolated    | alice sees alice=1 bob=1, writes alice=0; bob sees alice=1 bob=1, writes bob=0 not isolated!
             one-way-link     | no answer for 5 s             | c2 gets no answer for 5 s
-            roblox-2021      | no answer for 24.9 s          | c1 gets no answer for 24.9 s
+            roblox-2021      | no answer for 25 s            | c1 gets no answer for 25 s
             long-fork        | 1 transaction not isolated    | anna writes bern-x=1; carl sees bern-x=1 rome-y=0; ben writes rome-y=1; dora sees bern-x=0 rome-y=1 not isolated!
             duelling-proposers | no answer                   | c1 asks to write 1; c3 asks to write 3; n1 and n3 both become proposer; c1 is not told that it is done
             concurrent-writers | 1 answer with several values | dave writes 2 at n1; bob writes 3 at n2; reader reads 2 + 3 from n3: several values!

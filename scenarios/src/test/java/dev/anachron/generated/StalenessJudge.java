@@ -37,7 +37,7 @@ final class StalenessJudge implements Judge {
             result.recounted(findings).forEach(object -> atMost(object, result, findings));
         }
         Dossier alone = Dossier.ofClients(ClientView.of(result.run().history()));
-        atLeast(stale, "stale-reads", result, alone, findings);
+        atLeast((double) stale, "stale-reads", result, alone, findings);
         atLeast(SimTime.toMillis(longestNanos), "staleness.max", result, alone, findings);
         boolean oneCopy = result.is("linearizable", Status.VALID)
                 || result.is("strict-serializable", Status.VALID);

@@ -1,5 +1,9 @@
 package dev.anachron.check.staleness;
 
+import java.util.NavigableSet;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.TreeSet;
+
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
@@ -86,7 +90,10 @@ public final class CommitTimes {
     /** By version, the moment from which it names two writes of one era, and so proves nothing. */
     private final Map<Version, Long> reusedNanos = new LinkedHashMap<>();
 
-    private CommitTimes(Dossier part) {
+    private final NavigableSet<Long> restartsNanos = new TreeSet<>();
+
+private CommitTimes(Dossier part) {
+part.timeline().stops().stream().filter(stop -> stop.endedBy(ProcessChanged.Change.RESTARTED)).forEach(stop -> restartsNanos.add(stop.toNanos()));
         this.order = WriteOrder.of(part);
         this.eras = order.leaderless() ? List.of(new Era(0, acknowledged(order))) : eras(part);
         if (order.leaderless() && !part.timeline().stops().isEmpty()) {
@@ -297,15 +304,17 @@ public final class CommitTimes {
         return commits.subList(from, to);
     }
 
-    private static List<Commit> missedInDivergedLogs(
+    private List<Commit> missedInDivergedLogs(
             List<Commit> commits, Version version, long beforeNanos) {
         long seenNanos = commits.stream()
                 .filter(commit -> commit.entry().equals(version))
                 .mapToLong(Commit::atNanos)
                 .findFirst()
                 .orElse(-1);
+// A log that lost its end in a crash goes on with smaller versions.
+long restartNanos = Objects.requireNonNullElse(restartsNanos.floor(seenNanos), 0L);
         return commits.stream()
-                .filter(commit -> commit.atNanos() < beforeNanos && commit.atNanos() >= seenNanos)
+                .filter(commit -> commit.atNanos() < beforeNanos && commit.atNanos() >= restartNanos)
                 .filter(commit -> (seenNanos < 0 || commit.entry().epoch() == version.epoch())
                         ? version.precedes(commit.entry())
                         : commit.atNanos() > seenNanos)
