@@ -79,7 +79,9 @@ class OwnProtocolsTest {
         String silent = Files.readString(source).replaceAll("out\\.note\\([^;]*;", ";");
         Files.writeString(source, silent);
         anachron("run", scenario.toString(), "--no-report", "--out", out());
-        assertThat(said).contains("the nodes noted no facts", "Durability");
+        assertThat(said)
+                .contains("the nodes noted no facts", "losses that no read shows")
+                .doesNotContain("0 lost writes");
     }
 
     @Test

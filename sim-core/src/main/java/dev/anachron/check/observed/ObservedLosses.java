@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,39 +230,42 @@ public final class ObservedLosses {
                         .anyMatch(object -> !(object.type() instanceof Register)
                                 && firstFinalRead(object) < object.reads().size())
                 : changed.stream().allMatch(this::isConfirmed)
-                        && changed.stream().anyMatch(this::showsSurvivor);
+                        && changed.stream().anyMatch(ObservedLosses::wasTested);
     }
 
-    /** Whether the last read lacks nothing, and follows the last crash. */
+    /** Whether the last read lacks nothing and follows the last crash, and no change can have hidden a loss. */
     private boolean isConfirmed(ObservedObject object) {
         ObservedRead last = object.reads().isEmpty()
                 ? null
                 : object.reads().get(object.reads().size() - 1);
         return last != null
                 && last.missed() == 0
-                && last.read().invokedNanos() > recovery().lastCrashNanos();
+                && last.read().invokedNanos() > recovery().lastCrashNanos()
+                && !mayHideLoss(object);
     }
 
-    /** Whether a read after the last fault shows a write from before it. In a register, the next write would hide a loss. */
-    private boolean showsSurvivor(ObservedObject object) {
-        long faultNanos = Math.max(
-                recovery().lastCrashNanos(),
-                run.timeline().faults().stream()
-                        .mapToLong(Span::fromNanos)
-                        .max()
-                        .orElse(-1));
-        long firstNanos =
-                object.acknowledged().mapToLong(Operation::returnedNanos).min().orElseThrow();
-        Set<Value> earlier = new LinkedHashSet<>();
-        object.acknowledged()
-                .filter(one -> faultNanos <= 0 || one.returnedNanos() <= faultNanos)
-                .forEach(one -> earlier.add(Objects.requireNonNullElse(Effect.of(one), Value.NIL)));
-        return object.reads().stream()
-                .filter(one -> one.missed() == 0)
-                .map(ObservedRead::read)
-                .anyMatch(read -> read.invokedNanos() > Math.max(faultNanos, firstNanos)
-                        && !Value.isEmpty(read.value())
-                        && (!(object.type() instanceof Register)
-                                || earlier.contains(read.value())));
+    /** Once something has gone wrong, a change that overwrites or removes can hide a loss, and so can an addition without an answer. */
+    private boolean mayHideLoss(ObservedObject object) {
+        long troubleNanos = Stream.of(
+                        run.timeline().faults().stream().map(Span::fromNanos),
+                        run.timeline().stops().stream().map(Span::fromNanos),
+                        object.reads().stream()
+                                .filter(one -> one.missed() > 0)
+                                .map(one -> one.read().invokedNanos()))
+                .flatMap(times -> times)
+                .min(Long::compare)
+                .orElse(SimTime.NEVER);
+        return object.accesses().changes().size() > 1
+                && object.accesses().changes().stream()
+                        .filter(one -> one.latestEffectNanos() > troubleNanos)
+                        .anyMatch(one -> Effect.of(one) != null
+                                || one.command() instanceof Command.Remove
+                                || (one.command() instanceof Command.Add && !one.ok()));
+    }
+
+    /** Whether a read followed a write. */
+    private static boolean wasTested(ObservedObject object) {
+        Operation last = object.reads().get(object.reads().size() - 1).read();
+        return object.acknowledged().anyMatch(one -> one.precedes(last));
     }
 }

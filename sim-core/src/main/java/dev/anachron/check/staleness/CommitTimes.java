@@ -1,9 +1,5 @@
 package dev.anachron.check.staleness;
 
-import java.util.NavigableSet;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import java.util.TreeSet;
-
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
@@ -20,11 +16,14 @@ import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Store;
 import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.TreeSet;
 
 /**
  * From when on a reader may expect each write: where a log orders writes, from the moment at which the first
@@ -92,8 +91,10 @@ public final class CommitTimes {
 
     private final NavigableSet<Long> restartsNanos = new TreeSet<>();
 
-private CommitTimes(Dossier part) {
-part.timeline().stops().stream().filter(stop -> stop.endedBy(ProcessChanged.Change.RESTARTED)).forEach(stop -> restartsNanos.add(stop.toNanos()));
+    private CommitTimes(Dossier part) {
+        part.timeline().stops().stream()
+                .filter(stop -> stop.endedBy(ProcessChanged.Change.RESTARTED))
+                .forEach(stop -> restartsNanos.add(stop.toNanos()));
         this.order = WriteOrder.of(part);
         this.eras = order.leaderless() ? List.of(new Era(0, acknowledged(order))) : eras(part);
         if (order.leaderless() && !part.timeline().stops().isEmpty()) {
@@ -311,10 +312,11 @@ part.timeline().stops().stream().filter(stop -> stop.endedBy(ProcessChanged.Chan
                 .mapToLong(Commit::atNanos)
                 .findFirst()
                 .orElse(-1);
-// A log that lost its end in a crash goes on with smaller versions.
-long restartNanos = Objects.requireNonNullElse(restartsNanos.floor(seenNanos), 0L);
+        // A log that lost its end in a crash goes on with smaller versions.
+        long restartNanos = Objects.requireNonNullElse(restartsNanos.floor(seenNanos), 0L);
         return commits.stream()
-                .filter(commit -> commit.atNanos() < beforeNanos && commit.atNanos() >= restartNanos)
+                .filter(commit ->
+                        commit.atNanos() < beforeNanos && commit.atNanos() >= restartNanos)
                 .filter(commit -> (seenNanos < 0 || commit.entry().epoch() == version.epoch())
                         ? version.precedes(commit.entry())
                         : commit.atNanos() > seenNanos)

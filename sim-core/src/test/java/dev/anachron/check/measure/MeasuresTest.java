@@ -54,7 +54,7 @@ class MeasuresTest {
 
     /** Without facts, staleness counts from the acknowledgement, and elections are unknown, which is not 0. */
     @ParameterizedTest
-    @CsvSource({"elections, NaN", "stale-reads, 2", "staleness.max, 15", "lost-writes, 0"})
+    @CsvSource({"elections, NaN", "stale-reads, 2", "staleness.max, 15", "lost-writes, NaN"})
     void silentNodesAreMeasuredByTheirAnswers(String name, Double number) {
         assertThat(Double.valueOf(measure(name, HISTORY, TraceText.parse("")))).isEqualTo(number);
     }
