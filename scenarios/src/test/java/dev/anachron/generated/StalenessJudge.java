@@ -29,7 +29,10 @@ final class StalenessJudge implements Judge {
                             longestNanos, read.invokedNanos() - missed.get(0).returnedNanos());
                 }
             }
-            if (!object.reads().isEmpty()) {
+            // A client may show its own writes even if its protocol stores nothing.
+            if (stale > before
+                    || object.reads().stream()
+                            .anyMatch(read -> !read.client().equals(read.servedBy()))) {
                 findings.compared(Count.STALE_READ, object.type(), stale > before);
             }
         }
