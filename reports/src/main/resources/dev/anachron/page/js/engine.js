@@ -68,6 +68,7 @@
           instanceOfOrNull: function (value, type) { return value === null || value instanceof type; },
           wrapInt: identity,
           unwrapInt: identity,
+          unwrapDouble: identity,
           global: global,
           getProperty: function (object, name) { return object === null ? self[name] : object[name]; },
           callMethod0: function (object, name) { return (object === null ? self : object)[name](); },
