@@ -199,7 +199,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 limits.exceeded(limit));
     }
 
-    /** Nodes that serve nobody break no promise and count no error. Only a scenario about that outage learns from it. */
+    /** A run without a successful operation tests nothing, unless its scenario is about that outage. */
     private static boolean isIdle(Judged judged) {
         List<Operation> operations = judged.run().history().operations();
         return !operations.isEmpty()

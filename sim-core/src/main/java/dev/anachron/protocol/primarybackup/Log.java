@@ -36,7 +36,7 @@ final class Log {
         return versionAt(entry.position()).equals(entry);
     }
 
-    /** The same, but not if its primary has given this version to another entry before or after a restart. */
+    /** Whether the log has this entry, and not another one that got its version across a restart of the primary. */
     boolean has(Version entry, @Nullable Incarnation author) {
         Incarnation own = authorAt(entry.position());
         boolean reused =
