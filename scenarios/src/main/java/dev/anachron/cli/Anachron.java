@@ -1,5 +1,7 @@
 package dev.anachron.cli;
 
+import picocli.CommandLine.IVersionProvider;
+
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
 
@@ -26,7 +28,7 @@ import picocli.CommandLine.ScopeType;
         name = "anachron",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
-        versionProvider = Version.class,
+        versionProvider = Anachron.VersionLine.class,
         synopsisSubcommandLabel = "COMMAND",
         description = "A deterministic discrete-event simulator for consistency experiments.",
         footerHeading = "%nExit codes:%n",
@@ -187,5 +189,12 @@ final class Anachron {
 
     private static PrintWriter err(ParseResult parsed) {
         return parsed.commandSpec().commandLine().getErr();
+    }
+
+    static final class VersionLine implements IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {"anachron " + Version.text()};
+        }
     }
 }

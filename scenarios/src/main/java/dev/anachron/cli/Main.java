@@ -42,7 +42,7 @@ public final class Main {
                     .setErr(err)
                     .execute(args);
         } catch (OutOfMemoryError e) {
-            err.println("anachron: this needs " + tooMuchMemory() + "; " + smaller(args)
+            err.println("anachron: this needs " + Terminal.tooMuchMemory() + "; " + smaller(args)
                     + ", or give Java more, for example ANACHRON_JAVA_OPTS=-Xmx8g ./anachron …");
             return Exit.USAGE;
         } catch (StackOverflowError | LinkageError e) {
@@ -60,10 +60,6 @@ public final class Main {
                 || Stream.of(args).anyMatch(argument -> argument.contains("\ufffd"));
     }
 
-    static String tooMuchMemory() {
-        long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
-        return "more memory than Java may take (" + mebibytes + " MiB)";
-    }
 
     private static String smaller(String[] args) {
         return List.of(args).contains("check")

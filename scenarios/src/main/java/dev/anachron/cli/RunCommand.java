@@ -236,7 +236,7 @@ final class RunCommand implements Callable<Integer> {
             ResultWriter.write(shown, loaded, request, folder, charts.rendering());
         } catch (OutOfMemoryError e) {
             ResultWriter.write(report, loaded, "", folder, Rendering.NOTHING);
-            throw new CannotWriteException("the report needs " + Main.tooMuchMemory()
+            throw new CannotWriteException("the report needs " + Terminal.tooMuchMemory()
                     + ". The rest of the result is in " + folder
                     + ". Give Java more, for example ANACHRON_JAVA_OPTS=-Xmx8g ./anachron …, or leave"
                     + " the report out with --no-report.");

@@ -1,5 +1,7 @@
 package dev.anachron.cli;
 
+import dev.anachron.load.yaml.SourceFiles;
+
 import dev.anachron.browser.Embedded;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
@@ -153,7 +155,7 @@ final class SiteCommand implements Callable<Integer> {
         if (syllabus == null) {
             return Courses.shipped(names);
         }
-        return SyllabusReader.read(SavedText.source(syllabus.toString(), "a syllabus"), names);
+        return SyllabusReader.read(SourceFiles.read(syllabus.toString(), "a syllabus"), names);
     }
 
     /**

@@ -70,4 +70,9 @@ record Terminal(PrintWriter out, PrintWriter err, boolean colours) {
     private String styled(String text, Style style) {
         return colours ? style.on() + text + Style.reset.on() : text;
     }
+
+    static String tooMuchMemory() {
+        long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
+        return "more memory than Java may take (" + mebibytes + " MiB)";
+    }
 }

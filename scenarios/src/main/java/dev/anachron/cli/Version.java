@@ -11,11 +11,13 @@ import picocli.CommandLine.IVersionProvider;
 /**
  * Anachron's version, and the commit from which it was built. The build writes both into resources.
  */
-final class Version implements IVersionProvider {
+final class Version  {
     /** Read once, since picocli asks for the version of every command. */
     private static final String NUMBER = readNumber();
 
     private static final String COMMIT = readCommit();
+
+    private Version() {}
 
     /**
      * The version for results: {@code 0.1.0-SNAPSHOT+3f2a1b9c0d}; without a commit if git was
@@ -48,8 +50,5 @@ final class Version implements IVersionProvider {
         }
     }
 
-    @Override
-    public String[] getVersion() {
-        return new String[] {"anachron " + text()};
-    }
+    
 }

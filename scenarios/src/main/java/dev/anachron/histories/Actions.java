@@ -51,8 +51,8 @@ final class Actions {
             if (!ids.used()) {
                 micro.begins(event.value());
             }
-        } else if (!workload.functions().contains(Workloads.function(event))) {
-            String written = Workloads.function(event);
+        } else if (!workload.functions().contains(event.functionName())) {
+            String written = event.functionName();
             throw new MalformedException(
                     event.placeOfFunction().line(),
                     event.placeOfFunction().column(),
@@ -87,8 +87,8 @@ final class Actions {
                             + began.hint(":value"));
         }
         several |= !(asked instanceof Edn.Vec all && all.items().size() == 1);
-        if (ended != null && ended.value() == null && MicroOperations.read(asked)) {
-            throw OperationPayload.expected(
+        if (ended != null && ended.value() == null && TransactionSyntax.reads(asked)) {
+            throw Edn.expected(
                     ended.place(), "a :value with what the transaction read");
         }
         if (ended == null) {
@@ -105,8 +105,8 @@ final class Actions {
     private void map(Workload workload, Event began, @Nullable Event ended)
             throws MalformedException {
         Edn value = ended == null ? null : ended.value();
-        boolean reads = Workloads.function(began).equals("read");
-        if (!reads && !Workloads.function(began).startsWith("inc")) {
+        boolean reads = began.functionName().equals("read");
+        if (!reads && !began.functionName().startsWith("inc")) {
             return;
         }
         if (value == null) {
@@ -116,7 +116,7 @@ final class Actions {
             value = numbered(balances);
         }
         if (!(value instanceof Edn.Fields map)) {
-            throw OperationPayload.expected(
+            throw Edn.expected(
                     value, "a map of keys and numbers, such as {0 10, 1 10}");
         }
         if (reads && map.entries().isEmpty()) {
@@ -125,7 +125,7 @@ final class Actions {
         for (int i = 0; i < map.entries().size(); i += 2) {
             Edn number = map.entries().get(i + 1);
             if (!(number instanceof Edn.Num || number instanceof Edn.Nil)) {
-                throw OperationPayload.expected(number, "a whole number of 64 bits");
+                throw Edn.expected(number, "a whole number of 64 bits");
             }
             builder.add(
                     reads ? Kind.READ : Kind.WRITE,
@@ -146,7 +146,7 @@ final class Actions {
 
     /** Adds the operations of a write to all rows, or of a read of them. */
     private void rows(Event began, @Nullable Event ended) {
-        if (Workloads.function(began).equals("read")) {
+        if (began.functionName().equals("read")) {
             List<Edn> items =
                     ended != null && ended.value() instanceof Edn.Vec all ? all.items() : List.of();
             for (int row = 0; row < items.size(); row++) {
@@ -165,7 +165,7 @@ final class Actions {
         if (!Workloads.isPair(began.value())
                 || !(began.value() instanceof Edn.Vec tuple)
                 || !(tuple.items().get(1) instanceof Edn.Vec rows)) {
-            throw OperationPayload.expected(
+            throw Edn.expected(
                     began.value() == null ? began.place() : began.value(),
                     "[key [id nil]] or [key [nil id]]");
         }

@@ -142,7 +142,7 @@ final class Beginning {
             case QUEUE ->
                 Values.each(
                         initial, "a list", item -> new Command.Enqueue(key, Values.queued(item)));
-            case LOCK -> throw OperationPayload.expected(initial, "none: at first a lock is free");
+            case LOCK -> throw Edn.expected(initial, "none: at first a lock is free");
             default -> written(key, of, Values.of(initial));
         };
     }

@@ -36,7 +36,7 @@ final class Completion implements Events {
     public void take(Event event) {
         if (!order.processes() && event.process() != null) {
             next.take(event); // the nemesis
-        } else if (!Pairing.TYPES.contains(Workloads.type(event))) {
+        } else if (!Pairing.TYPES.contains(event.typeKeyword())) {
             next.take(order.processes() ? event : of(newProcess(event), event)); // refused there
         } else if (!order.realTime()) {
             Event result = order.processes() ? event : of(newProcess(event), event);
@@ -44,7 +44,7 @@ final class Completion implements Events {
                 next.take(invocation(result));
             }
             next.take(result);
-        } else if (Workloads.type(event).equals(":invoke")) {
+        } else if (event.typeKeyword().equals(":invoke")) {
             Event invocation = of(newProcess(event), event);
             open.add(invocation);
             next.take(invocation);
@@ -58,9 +58,9 @@ final class Completion implements Events {
         Edn process = event.process();
         return process != null
                 && !(process instanceof Edn.Num)
-                && Workloads.type(event).equals(":info")
-                && Function.of(Workloads.function(event)) == null
-                && !Workloads.function(event).equals("transfer");
+                && event.typeKeyword().equals(":info")
+                && Function.of(event.functionName()) == null
+                && !event.functionName().equals("transfer");
     }
 
     private Edn newProcess(Event event) {
@@ -80,12 +80,12 @@ final class Completion implements Events {
 
     private Event invocation(Event result) {
         Edn place = result.place();
-        Function function = Function.of(Workloads.function(result));
+        Function function = Function.of(result.functionName());
         boolean answer = function != null
                 && function != Function.TRANSACTION
                 && function.answers()
                 && !tuples
-                && !MicroOperations.are(result.value());
+                && !TransactionSyntax.matches(result.value());
         return new Event(
                 result.process(),
                 new Edn.Word(":invoke", place.line(), place.column()),
@@ -119,7 +119,7 @@ final class Completion implements Events {
     }
 
     private static boolean fits(Event invocation, Event end) {
-        return Workloads.function(invocation).equals(Workloads.function(end))
+        return invocation.functionName().equals(end.functionName())
                 && fits(invocation.more(":key"), end.more(":key"))
                 && fits(invocation.value(), end.value());
     }

@@ -1,5 +1,7 @@
 package dev.anachron.histories;
 
+import dev.anachron.text.MalformedException;
+
 import dev.anachron.base.Value;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -136,5 +138,16 @@ sealed interface Edn {
 
     private static String joined(Stream<Edn> items, String open, String close) {
         return items.map(Edn::text).collect(Collectors.joining(" ", open, close));
+    }
+
+    static MalformedException expected(Edn found, String what) {
+        return new MalformedException(
+                found.line(), found.column(), "found " + shortened(found) + "; expected " + what);
+    }
+
+    /** The value in EDN's notation, shortened if it is long. */
+    static String shortened(Edn found) {
+        String text = found.text();
+        return text.length() <= 60 ? text : text.substring(0, 57) + "...";
     }
 }

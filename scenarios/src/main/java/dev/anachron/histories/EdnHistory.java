@@ -181,12 +181,12 @@ final class EdnHistory {
             throw new MalformedException(
                     next.line(),
                     next.column(),
-                    OperationPayload.shortened(next)
+                    Edn.shortened(next)
                             + " begins no event; expected a map for each operation's begin"
                             + " and end. If this line came from a log or a terminal, delete it");
         }
         if (!(next instanceof Edn.Fields map)) {
-            throw OperationPayload.expected(next, "a map for each operation's begin and end");
+            throw Edn.expected(next, "a map for each operation's begin and end");
         }
         if (json && map.get(":process") == null && logged(map) instanceof Edn.Str message) {
             Event event = LogHistory.message(message, map);

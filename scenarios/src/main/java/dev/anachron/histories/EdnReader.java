@@ -179,7 +179,7 @@ final class EdnReader {
             throw new MalformedException(
                     last.line(),
                     last.column(),
-                    OperationPayload.shortened(last) + " has no value; expected one"
+                    Edn.shortened(last) + " has no value; expected one"
                             + (last instanceof Edn.Num ? "." + NO_COMMA : ""));
         }
         boolean few = items.size() <= 20;
@@ -194,7 +194,7 @@ final class EdnReader {
                 throw new MalformedException(
                         key.line(),
                         key.column(),
-                        OperationPayload.shortened(key)
+                        Edn.shortened(key)
                                 + " for a second time in one map; expected it once");
             }
         }

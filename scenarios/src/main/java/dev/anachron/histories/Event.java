@@ -1,5 +1,7 @@
 package dev.anachron.histories;
 
+import dev.anachron.load.yaml.Fields;
+
 import dev.anachron.load.Nearest;
 import dev.anachron.text.MalformedException;
 import java.util.List;
@@ -47,7 +49,7 @@ record Event(
                 throw new MalformedException(
                         key.line(),
                         key.column(),
-                        "the field " + OperationPayload.shortened(key) + notKeyword(key));
+                        "the field " + Edn.shortened(key) + notKeyword(key));
             }
         }
         Edn error = map.get(":error");
@@ -68,7 +70,7 @@ record Event(
 
     /** Whether it is a transaction without {@code :f}, as Elle allows. */
     boolean isUnnamedTransaction() {
-        return function == null && MicroOperations.are(value);
+        return function == null && TransactionSyntax.matches(value);
     }
 
     private static String notKeyword(Edn key) {
@@ -123,7 +125,7 @@ record Event(
                 : new MalformedException(
                         process.line(),
                         process.column(),
-                        "process " + OperationPayload.shortened(process)
+                        "process " + Edn.shortened(process)
                                 + "; expected the number or the name of one");
     }
 
@@ -146,5 +148,21 @@ record Event(
             }
         }
         return "";
+    }
+
+    /** The operation without its colon. Elle's histories may omit it. */
+    String functionName() {
+        return function == null ? "txn" : function.name();
+    }
+
+    /** {@code :invoke}, {@code :ok} and so on; only a colon if it is missing. */
+    String typeKeyword() {
+        if (type == null) {
+            return ":";
+        }
+        return switch (type.text()) {
+            case ":invoke", ":ok", ":fail", ":info" -> type.text();
+            default -> ":" + type.name().strip().toLowerCase(Locale.ROOT);
+        };
     }
 }

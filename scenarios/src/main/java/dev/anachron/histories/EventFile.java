@@ -91,7 +91,7 @@ final class EventFile {
 
     private static boolean ofClient(Event event, Processes processes) {
         Edn process = event.process();
-        return process == null || processes.client(process, Workloads.type(event)) != null;
+        return process == null || processes.client(process, event.typeKeyword()) != null;
     }
 
     private void read(Events events, Findings findings) throws IOException, MalformedException {

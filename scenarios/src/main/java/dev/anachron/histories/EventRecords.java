@@ -1,5 +1,6 @@
 package dev.anachron.histories;
 
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.order.IntList;
@@ -64,7 +65,7 @@ final class EventRecords implements TransactionRecords {
         Edn value = event.value();
         words.put(
                 transaction,
-                Workloads.function(event)
+                event.functionName()
                         + (value == null || value instanceof Edn.Nil ? "" : " " + value.text()));
     }
 

@@ -37,8 +37,8 @@ final class Increments {
 
     private void see(Event event) {
         Edn value = event.value();
-        boolean reads = Workloads.function(event).equals("read");
-        switch (Workloads.type(event)) {
+        boolean reads = event.functionName().equals("read");
+        switch (event.typeKeyword()) {
             case ":invoke" -> tries(reads ? null : value, 1);
             case ":fail" -> tries(reads ? null : value, -1);
             case ":ok" ->

@@ -382,7 +382,7 @@ final class JsonHistory {
     private static Command transaction(Line line) throws MalformedException {
         return new Command.Transaction(
                 line.node().hasNonNull("argument")
-                        ? StoredTransactions.statements(line.string("argument"))
+                        ? JsonStatements.of(line.string("argument"))
                         : List.of());
     }
 

@@ -208,7 +208,7 @@ final class LogHistory {
                     line,
                     column,
                     "found " + error.strip() + " after the value "
-                            + OperationPayload.shortened(parts.get(3))
+                            + Edn.shortened(parts.get(3))
                             + "; expected one value."
                             + (separator == ',' ? EdnReader.NO_COMMA : ""));
         }

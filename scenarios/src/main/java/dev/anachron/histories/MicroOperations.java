@@ -38,37 +38,9 @@ final class MicroOperations {
         builder.values().callNothing(this.initial);
     }
 
-    /** Whether a value has the form of a transaction. */
-    static boolean are(@Nullable Edn value) {
-        return value instanceof Edn.Vec all
-                && !all.items().isEmpty()
-                && all.items().stream().allMatch(MicroOperations::isOne);
-    }
 
-    /** Whether a transaction reads anything. */
-    static boolean read(Edn value) {
-        return value instanceof Edn.Vec all
-                && all.items().stream()
-                        .anyMatch(item -> item instanceof Edn.Vec one
-                                && !one.items().isEmpty()
-                                && kind(one.items().get(0).name()) == Kind.READ);
-    }
 
-    private static boolean isOne(Edn item) {
-        return item instanceof Edn.Vec one
-                && (one.items().size() == 3 || one.items().size() == 2)
-                && (one.items().get(0) instanceof Edn.Word || one.items().get(0) instanceof Edn.Str)
-                && kind(one.items().get(0).name()) != null;
-    }
 
-    private static @Nullable Kind kind(String name) {
-        return switch (name) {
-            case "r", "read" -> Kind.READ;
-            case "w", "write" -> Kind.WRITE;
-            case "append" -> Kind.APPEND;
-            default -> null;
-        };
-    }
 
     /** Whether an item was appended or a list was read. */
     boolean lists() {
@@ -79,20 +51,20 @@ final class MicroOperations {
      * Notes which keys a transaction writes, when it begins. Others may read them before it ends.
      */
     void begins(@Nullable Edn value) throws MalformedException {
-        if (!are(value) || !(value instanceof Edn.Vec all)) {
+        if (!TransactionSyntax.matches(value) || !(value instanceof Edn.Vec all)) {
             return; // named when it ends
         }
         for (Edn item : all.items()) {
             List<Edn> one = items(item);
-            Kind kind = kind(one.get(0).name());
+            Kind kind = TransactionSyntax.kind(one.get(0).name());
             if (kind == Kind.WRITE && asked == Workload.LIST_APPEND) {
-                throw OperationPayload.expected(
+                throw Edn.expected(
                         one.get(0),
                         ":append, since --model " + Workload.LIST_APPEND.text() + " was given");
             } else if (kind == Kind.WRITE) {
                 shapes.writes(keyOf(one.get(1)), one.get(1), one.get(0));
             } else if (kind == Kind.APPEND && registers) {
-                throw OperationPayload.expected(
+                throw Edn.expected(
                         one.get(0),
                         ":w, since --model " + Workload.REGISTERS.text() + " was given");
             } else if (kind == Kind.APPEND) {
@@ -112,23 +84,23 @@ final class MicroOperations {
         List<Edn> asked = items(began);
         List<Edn> answered = ended == null ? asked : items(ended);
         if (answered.size() != asked.size()) {
-            throw OperationPayload.expected(
+            throw Edn.expected(
                     answered.isEmpty() ? began : answered.get(0),
                     "the " + asked.size() + " operations of the begin in line " + began.line());
         }
         for (int i = 0; i < asked.size(); i++) {
             List<Edn> begun = items(asked.get(i));
             List<Edn> one = items(answered.get(i));
-            Kind kind = begun.isEmpty() ? null : kind(begun.get(0).name());
+            Kind kind = begun.isEmpty() ? null : TransactionSyntax.kind(begun.get(0).name());
             if (kind == null || begun.size() < (kind.writes() ? 3 : 2) || begun.size() > 3) {
-                throw OperationPayload.expected(asked.get(i), EXPECTED);
+                throw Edn.expected(asked.get(i), EXPECTED);
             }
             if (one.size() > 3) {
-                throw OperationPayload.expected(answered.get(i), EXPECTED);
+                throw Edn.expected(answered.get(i), EXPECTED);
             }
             agree(begun, one, answered.get(i));
             if (one.size() < 3 && ended != null) {
-                throw OperationPayload.expected(
+                throw Edn.expected(
                         answered.get(i), "[:r key value] with the value that was read, or nil");
             }
             Edn value = one.size() < 3 ? null : one.get(2);
@@ -145,7 +117,7 @@ final class MicroOperations {
         if (value instanceof Edn.Vec vec) {
             return vec.items();
         }
-        throw OperationPayload.expected(value, EXPECTED);
+        throw Edn.expected(value, EXPECTED);
     }
 
     private static void agree(List<Edn> asked, List<Edn> answered, Edn place)
@@ -153,9 +125,9 @@ final class MicroOperations {
         int repeated = asked.get(0).name().startsWith("r") ? 2 : 3;
         for (int i = 0; i < repeated && asked != answered; i++) {
             if (answered.size() < repeated || !same(asked.get(i), answered.get(i))) {
-                throw OperationPayload.expected(
+                throw Edn.expected(
                         place,
-                        "an operation as in the begin: " + OperationPayload.shortened(asked.get(i))
+                        "an operation as in the begin: " + Edn.shortened(asked.get(i))
                                 + " in line " + asked.get(i).line());
             }
         }
@@ -199,7 +171,7 @@ final class MicroOperations {
 
     private int written(@Nullable Edn value) throws MalformedException {
         if (value instanceof Edn.Nil) {
-            throw OperationPayload.expected(value, "the value to write");
+            throw Edn.expected(value, "the value to write");
         }
         return valueOf(value);
     }

@@ -73,7 +73,7 @@ final class Nemesis {
                 operations.add(next);
                 called = next;
             }
-            if (Workloads.type(seen.event()).equals(":fail")) {
+            if (seen.event().typeKeyword().equals(":fail")) {
                 operations.remove(operations.size() - 1);
                 called = null;
             }

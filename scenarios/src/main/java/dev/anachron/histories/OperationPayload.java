@@ -39,7 +39,7 @@ record OperationPayload(
             return agreed(one, ONLY, one.function, one.argument, result);
         }
         if (!(one.argument instanceof Edn.Vec tuple) || tuple.items().size() != 2) {
-            throw expected(one.argument, "[key value], as the first operation has it");
+            throw Edn.expected(one.argument, "[key value], as the first operation has it");
         }
         Edn key = tuple.items().get(0);
         Edn value = names.unversioned(tuple.items().get(1));
@@ -53,11 +53,11 @@ record OperationPayload(
                     names.unversioned(pair.items().get(1)));
         }
         if (result != null && one.function.answers()) {
-            throw expected(
+            throw Edn.expected(
                     result,
-                    "[" + OperationPayload.shortened(key) + " value], since its begin in line "
+                    "[" + Edn.shortened(key) + " value], since its begin in line "
                             + one.place.line() + " names the object "
-                            + OperationPayload.shortened(key));
+                            + Edn.shortened(key));
         }
         if (result instanceof Edn.Vec && one.function.repeats()) {
             agree(one, one.argument, result);
@@ -75,7 +75,7 @@ record OperationPayload(
         if (function != Function.READ
                 && function != Function.WRITE
                 && function != Function.APPEND) {
-            throw expected(asked.get(0), "one of :r, :w, :append");
+            throw Edn.expected(asked.get(0), "one of :r, :w, :append");
         }
         String key = names.of(asked.get(1));
         if (answered == null) {
@@ -125,7 +125,7 @@ record OperationPayload(
                     ended.line(),
                     ended.column(),
                     "process " + one.process.name() + " ends its :" + one.function.text() + " with "
-                            + shortened(ended) + ", but began it with " + shortened(began)
+                            + Edn.shortened(ended) + ", but began it with " + Edn.shortened(began)
                             + " in line " + one.place.line() + "; expected " + expected);
         }
     }
@@ -142,21 +142,12 @@ record OperationPayload(
                 && all.items().size() == 1
                 && all.items().get(0) instanceof Edn.Vec one
                 && one.items().size() == 2
-                && MicroOperations.read(value)) {
+                && TransactionSyntax.reads(value)) {
             return List.of(
                     one.items().get(0), one.items().get(1), new Edn.Nil(one.line(), one.column()));
         }
-        throw expected(value, "a transaction of one operation, as [[:r key nil]]");
+        throw Edn.expected(value, "a transaction of one operation, as [[:r key nil]]");
     }
 
-    static MalformedException expected(Edn found, String what) {
-        return new MalformedException(
-                found.line(), found.column(), "found " + shortened(found) + "; expected " + what);
-    }
 
-    /** The value in EDN's notation, shortened if it is long. */
-    static String shortened(Edn found) {
-        String text = found.text();
-        return text.length() <= 60 ? text : text.substring(0, 57) + "...";
-    }
 }

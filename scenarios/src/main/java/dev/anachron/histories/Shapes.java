@@ -13,7 +13,7 @@ final class Shapes {
     /** Notes a write of the whole value. */
     void writes(int key, Edn name, Edn place) throws MalformedException {
         if (first(written, key, place) && list(key)) {
-            throw OperationPayload.expected(
+            throw Edn.expected(
                     place,
                     ":append, since line " + appended.get(key) + " appends to " + name.text());
         }
@@ -22,7 +22,7 @@ final class Shapes {
     /** Notes an append. */
     void appends(int key, Edn name, Edn place) throws MalformedException {
         if (first(appended, key, place) && register(key)) {
-            throw OperationPayload.expected(
+            throw Edn.expected(
                     place,
                     ":w, since line " + written.get(key) + " writes " + name.text()
                             + " as a whole");
@@ -50,7 +50,7 @@ final class Shapes {
 
     /** The message about a value that was read from a list and is none. */
     MalformedException notList(int key, Edn name, Edn value) {
-        return OperationPayload.expected(
+        return Edn.expected(
                 value,
                 "the list of " + name.text() + ", since line " + appended.get(key)
                         + " appends to it");

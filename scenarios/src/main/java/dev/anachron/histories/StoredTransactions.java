@@ -25,10 +25,6 @@ public final class StoredTransactions {
     /** The first line has the mark within this many bytes. */
     private static final int BEGINNING = 4096;
 
-    /** A statement in the form of scenarios. Those that wait do not matter here. */
-    private static final Pattern STATEMENT = Pattern.compile(
-            "[\\[ ](?:(write|add|append) ([^= ]+)=(\\2(?=[+-]))?([+-]?\\d+)|read ([^ ,*\\]]++\\*?)"
-                    + "|only if sum ([<>])= (-?\\d+))");
 
     private StoredTransactions() {}
 
@@ -78,34 +74,5 @@ public final class StoredTransactions {
                 }));
     }
 
-    /** The statements in the argument of a transaction. */
-    static List<Statement> statements(String argument) {
-        return STATEMENT
-                .matcher(argument)
-                .results()
-                .map(StoredTransactions::statement)
-                .toList();
-    }
 
-    private static Statement statement(MatchResult text) {
-        if (text.group(5) != null) {
-            String target = text.group(5);
-            return target.endsWith("*")
-                    ? new Statement.ReadAll(target.substring(0, target.length() - 1))
-                    : new Statement.Read(target);
-        }
-        if (text.group(6) != null) {
-            return new Statement.OnlyIf(text.group(6).equals(">"), Long.parseLong(text.group(7)));
-        }
-        String key = text.group(2);
-        long number = Long.parseLong(text.group(4));
-        return switch (text.group(1)) {
-            case "add" -> new Statement.Add(key, number);
-            case "append" -> new Statement.Append(key, number);
-            default ->
-                text.group(3) == null
-                        ? new Statement.Write(key, number)
-                        : new Statement.Change(key, number);
-        };
-    }
 }

@@ -32,7 +32,7 @@ final class Survey implements Events {
     @Override
     public void take(Event event) {
         Edn process = event.process();
-        String type = Workloads.type(event);
+        String type = event.typeKeyword();
         if (process != null && processes.client(process, type) == null) {
             return;
         }

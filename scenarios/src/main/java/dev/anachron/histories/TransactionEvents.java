@@ -165,7 +165,7 @@ final class TransactionEvents implements Events {
     /** Whether an event belongs to a client. */
     private boolean concerns(Event event) {
         Edn process = event.process();
-        return process == null || processes.client(process, Workloads.type(event)) != null;
+        return process == null || processes.client(process, event.typeKeyword()) != null;
     }
 
     private void acceptAll() {
@@ -188,9 +188,9 @@ final class TransactionEvents implements Events {
             missed = true;
             return;
         }
-        Client client = Objects.requireNonNull(processes.client(process, Workloads.type(event)));
+        Client client = Objects.requireNonNull(processes.client(process, event.typeKeyword()));
         Edn type = event.type();
-        switch (Workloads.type(event)) {
+        switch (event.typeKeyword()) {
             case ":invoke" -> began(client, event);
             case ":ok" -> ended(client, Outcome.OK, event);
             case ":fail" -> ended(client, Outcome.FAIL, event);
@@ -203,7 +203,7 @@ final class TransactionEvents implements Events {
                                 ? event.lacks(":type")
                                 : "unknown :type " + type.text()
                                         + Nearest.expectation(
-                                                Workloads.type(event), Pairing.TYPES));
+                                                event.typeKeyword(), Pairing.TYPES));
             }
         }
     }
@@ -229,7 +229,7 @@ final class TransactionEvents implements Events {
                 ? builder.call(named == null ? client.text() : named.name(), line)
                 : builder.call(client.number(), client.text(), line);
         records.began(transaction, event, place);
-        if (!MicroOperations.are(event.value()) && !Workloads.function(event).equals("read")) {
+        if (!TransactionSyntax.matches(event.value()) && !event.functionName().equals("read")) {
             records.keepWords(transaction, event);
         }
         open.put(client.number(), new Open(transaction, event));
@@ -247,11 +247,11 @@ final class TransactionEvents implements Events {
                             + " what it did not begin; expected its :invoke before");
             return;
         }
-        String begun = Workloads.function(one.began);
-        if (event.function() != null && !Workloads.function(event).equals(begun)) {
+        String begun = one.began.functionName();
+        if (event.function() != null && !event.functionName().equals(begun)) {
             findings.add(
                     event.function(),
-                    "process " + client.name() + " ends a :" + Workloads.function(event)
+                    "process " + client.name() + " ends a :" + event.functionName()
                             + ", but began a :" + begun + " in line "
                             + one.began.place().line());
         }

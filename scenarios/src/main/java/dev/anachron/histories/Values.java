@@ -99,7 +99,7 @@ final class Values {
         } else if (edn instanceof Edn.Vec vec) {
             items = vec.items();
         } else {
-            throw OperationPayload.expected(edn, expected);
+            throw Edn.expected(edn, expected);
         }
         List<T> each = new ArrayList<>(items.size());
         for (Edn item : items) {
@@ -112,13 +112,13 @@ final class Values {
         if (edn instanceof Edn.Num number) {
             return number.number();
         }
-        throw OperationPayload.expected(edn, "a whole number");
+        throw Edn.expected(edn, "a whole number");
     }
 
     /** A written value, which must not be empty. */
     static Value written(Edn argument) throws MalformedException {
         if (argument instanceof Edn.Nil) {
-            throw OperationPayload.expected(argument, "the value to write");
+            throw Edn.expected(argument, "the value to write");
         }
         return of(argument);
     }
@@ -156,6 +156,6 @@ final class Values {
             return new Command.CompareAndSet(
                     key, of(pair.items().get(0)), of(pair.items().get(1)));
         }
-        throw OperationPayload.expected(argument, "[expected new]");
+        throw Edn.expected(argument, "[expected new]");
     }
 }

@@ -15,29 +15,14 @@ final class Workloads {
 
     private int rows;
 
-    /** The operation of an event without its colon. Elle's histories may omit it. */
-    static String function(Event event) {
-        return event.function() == null ? "txn" : event.function().name();
-    }
 
-    /** {@code :invoke}, {@code :ok} and so on; only a colon if it is missing. */
-    static String type(Event event) {
-        Edn type = event.type();
-        if (type == null) {
-            return ":";
-        }
-        return switch (type.text()) {
-            case ":invoke", ":ok", ":fail", ":info" -> type.text();
-            default -> ":" + type.name().strip().toLowerCase(Locale.ROOT);
-        };
-    }
 
     /** The workload that an event shows; null if it fits any. */
     @Nullable
     Workload shownBy(Event event) {
         Edn value = event.value();
-        String function = function(event);
-        if (function.equals("txn") ? value instanceof Edn.Vec : MicroOperations.are(value)) {
+        String function = event.functionName();
+        if (function.equals("txn") ? value instanceof Edn.Vec : TransactionSyntax.matches(value)) {
             return Workload.REGISTERS;
         }
         if (function.equals("transfer")) {
@@ -81,7 +66,7 @@ final class Workloads {
     boolean mayBeAny(Event event) {
         Edn value = event.value();
         boolean nothing = value == null || value instanceof Edn.Nil;
-        return switch (function(event)) {
+        return switch (event.functionName()) {
             case "txn" -> true;
             case "read" ->
                 nothing
@@ -113,7 +98,7 @@ final class Workloads {
     }
 
     private static boolean isOk(Event event) {
-        return type(event).equals(":ok");
+        return event.typeKeyword().equals(":ok");
     }
 
     private static boolean numbers(Edn.Fields map) {

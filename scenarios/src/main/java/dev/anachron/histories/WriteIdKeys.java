@@ -50,7 +50,7 @@ final class WriteIdKeys {
         }
         for (Edn read : Values.each(implied, "reads", one -> one)) {
             if (!(read instanceof Edn.Vec parts) || parts.items().size() != 3) {
-                throw OperationPayload.expected(read, "[key value id]");
+                throw Edn.expected(read, "[key value id]");
             }
             builder.knownToHaveRead();
             new OfEvent(List.of(parts.items().get(2)), Set.of())
@@ -72,7 +72,7 @@ final class WriteIdKeys {
         if (!(ids instanceof Edn.Vec all)
                 || !(event.value() instanceof Edn.Vec operations)
                 || all.items().size() != operations.items().size()) {
-            throw OperationPayload.expected(
+            throw Edn.expected(
                     ids == null ? event.place() : ids,
                     IDS + " with an entry for each operation, as in the first transaction");
         }
@@ -113,7 +113,7 @@ final class WriteIdKeys {
 
     private void addList(Kind how, int key, List<Edn> items, Edn id) throws MalformedException {
         if (!(id instanceof Edn.Vec ids) || ids.items().size() != items.size()) {
-            throw OperationPayload.expected(id, "an id for each item of the list that was read");
+            throw Edn.expected(id, "an id for each item of the list that was read");
         }
         int[] list = new int[items.size()];
         for (int i = 0; i < list.length; i++) {

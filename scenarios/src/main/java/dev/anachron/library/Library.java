@@ -1,5 +1,7 @@
 package dev.anachron.library;
 
+import dev.anachron.load.yaml.SourceFiles;
+
 import dev.anachron.load.Heading;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Nearest;
@@ -78,7 +80,7 @@ public final class Library {
                 || nameOrPath.toLowerCase(Locale.ROOT).endsWith(".yml");
         if (path) {
             try {
-                Source source = SavedText.source(nameOrPath, expected(nameOrPath));
+                Source source = SourceFiles.read(nameOrPath, expected(nameOrPath));
                 return StoredFolders.haveScenario(Path.of(nameOrPath))
                         ? StoredScenario.of(source)
                         : source;

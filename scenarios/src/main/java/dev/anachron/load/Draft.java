@@ -94,14 +94,6 @@ public final class Draft {
                 new Source("what was found", yaml()), Overrides.NONE, catalogues);
     }
 
-    /** A duration without rounding. */
-    public static String duration(long nanos) {
-        if (nanos % 1_000_000 == 0) {
-            long millis = nanos / 1_000_000;
-            return millis % 1_000 == 0 && millis > 0 ? millis / 1_000 + "s" : millis + "ms";
-        }
-        return nanos % 1_000 == 0 ? nanos / 1_000 + "us" : nanos + "ns";
-    }
 
     /**
      * The nanoseconds of a duration such as {@code 300ms}.

@@ -43,31 +43,7 @@ public final class SavedText {
         }
     }
 
-    /** As {@link #read(String, String)}, as a source that may name files beside it. */
-    public static Source source(String path, String expected) throws UnreadableFileException {
-        return new Source(path, read(path, expected), true);
-    }
 
-    /**
-     * Reads a file that another one names. It must be in the same folder or below, so that a file
-     * from others cannot show what else is on this machine.
-     */
-    public static Source beside(Source from, String name, String expected)
-            throws UnreadableFileException {
-        if (!from.file()) {
-            throw new UnreadableFileException("this text does not come from a file, so "
-                    + Text.quoted(name) + " is not beside it");
-        }
-        int end = Math.max(from.name().lastIndexOf('/'), from.name().lastIndexOf('\\')) + 1;
-        String down = name.replace('\\', '/');
-        if (down.startsWith("/")
-                || down.contains(":")
-                || List.of(down.split("/", -1)).contains("..")) {
-            throw new UnreadableFileException(Text.quoted(name) + " is elsewhere; expected "
-                    + expected + " in the folder of this file, or in a folder below");
-        }
-        return source(from.name().substring(0, end) + down, expected);
-    }
 
     /** Why a file cannot be opened or read, for a message that begins with its path. */
     public static String reason(String path, IOException failure) {

@@ -154,8 +154,8 @@ public final class ScenarioLoader {
         Mapping root = new ScenarioLoader(alone, Overrides.NONE, Catalogues.standard())
                 .parsed(new Problems());
         // The choices of parameters would count as changes.
-        if (root.find(WrittenFor.KEY) != null
-                || root.find(Parameters.KEY) != null
+        if (root.find(ScenarioReader.WRITTEN_FOR) != null
+                || root.find(ScenarioReader.PARAMETERS) != null
                 || !hasText(root)) {
             return text;
         }
@@ -282,7 +282,7 @@ public final class ScenarioLoader {
 
     /** The set-ups that the text is about; null if these are the ones that run. */
     private @Nullable WrittenFor writtenFor(Fields top) throws InvalidScenarioException {
-        if (top.find(WrittenFor.KEY) != null) {
+        if (top.find(ScenarioReader.WRITTEN_FOR) != null) {
             return WrittenFor.read(top);
         }
         if ((overrides.sets().isEmpty() && overrides.seed() == null) || !hasText(top.mapping())) {

@@ -4,7 +4,7 @@ package dev.anachron.load;
 public final class UnreadableFileException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    UnreadableFileException(String message) {
+    public UnreadableFileException(String message) {
         super(message);
     }
 }

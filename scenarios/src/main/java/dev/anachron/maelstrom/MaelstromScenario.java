@@ -1,5 +1,7 @@
 package dev.anachron.maelstrom;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.Digits;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
@@ -37,7 +39,7 @@ public final class MaelstromScenario {
                         + test.workload().text + "?",
                 "seed: " + seed,
                 "duration: "
-                        + Draft.duration(test.timeLimitNanos()
+                        + Quantities.durationText(test.timeLimitNanos()
                                 + (readsInTheEnd() ? WAIT_NANOS : 0)
                                 + timeoutNanos()),
                 "cluster:",
@@ -53,8 +55,8 @@ public final class MaelstromScenario {
                 "  - { " + clients() + " }"));
         promises().stream().limit(1).forEach(promise -> lines.add(2, "about: " + promise));
         if (readsInTheEnd()) {
-            lines.add("final-reads: { heal: " + Draft.duration(test.timeLimitNanos()) + ", wait: "
-                    + Draft.duration(WAIT_NANOS) + " }");
+            lines.add("final-reads: { heal: " + Quantities.durationText(test.timeLimitNanos()) + ", wait: "
+                    + Quantities.durationText(WAIT_NANOS) + " }");
         }
         List<String> partitions = partitions();
         if (!partitions.isEmpty()) {
@@ -129,8 +131,8 @@ public final class MaelstromScenario {
     private String clients() {
         return "name: c, count: " + test.clients() + ", sees: round-robin, workload: " + workload()
                 + ", rate: " + Digits.text(test.perSecond() / test.clients(), 6) + "/s"
-                + (readsInTheEnd() ? "" : ", until: " + Draft.duration(test.timeLimitNanos()))
-                + ", timeout: " + Draft.duration(timeoutNanos());
+                + (readsInTheEnd() ? "" : ", until: " + Quantities.durationText(test.timeLimitNanos()))
+                + ", timeout: " + Quantities.durationText(timeoutNanos());
     }
 
     private String workload() {
@@ -167,8 +169,8 @@ public final class MaelstromScenario {
             long length = Math.min(random.between(1, 2 * intervalMillis), endMillis - at);
             String kind =
                     random.pick(test.nodes().size() > 3 ? PARTITIONS : PARTITIONS.subList(0, 1));
-            faults.add("{ at: " + Draft.duration(at * SimTime.MILLI) + ", for: "
-                    + Draft.duration(length * SimTime.MILLI) + ", partition: " + kind + " }");
+            faults.add("{ at: " + Quantities.durationText(at * SimTime.MILLI) + ", for: "
+                    + Quantities.durationText(length * SimTime.MILLI) + ", partition: " + kind + " }");
             at += length + random.between(1, 2 * intervalMillis);
         }
         return faults;

@@ -1,5 +1,7 @@
 package dev.anachron.run;
 
+import dev.anachron.search.Promises;
+
 import dev.anachron.base.Digits;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
@@ -109,14 +111,10 @@ public final class Judgement {
         return Objects.requireNonNull(verdicts(List.of(checker), run).get(checker));
     }
 
+
     /** The verdicts of some checkers in the catalogue, and of those on which they depend. */
     public static Map<String, Verdict> verdicts(List<String> names, Run run) {
-        List<String> needed = Lattice.related(names);
-        List<Checker> checkers = NoStorms.withAllCheckers().stream()
-                .filter(one -> names.contains(one.name()) || needed.contains(one.name()))
-                .toList();
-        Dossier dossier = new Dossier(run.history(), run.trace());
-        return NoStorms.qualified(CheckerRunner.judge(checkers, dossier), dossier);
+        return Promises.verdicts(names, run);
     }
 
     /** The checkers that apply to the clients' operations, or that are requested. */

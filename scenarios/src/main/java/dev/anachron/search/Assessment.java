@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verdicts by the names of promises
  * @param observed a failure that no verdict shows; null for none
- * @param judged with measures and expectations; null unless the promises are {@linkplain Promises#of those of a variant}
+ * @param judged with measures and expectations; null unless the promises are those of a variant
  */
 public record Assessment(
         Run run,

@@ -1,5 +1,11 @@
 package dev.anachron.search;
 
+import dev.anachron.check.Checker;
+import dev.anachron.check.lattice.CheckerRunner;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.lattice.Lattice;
+import dev.anachron.report.NoStorms;
+
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.SecondLook;
@@ -21,19 +27,21 @@ public interface Promises {
     /** The promises of the checkers with these names. */
     static Promises named(List<String> names) {
         return run -> {
-            Map<String, Verdict> all = Judgement.verdicts(names, run);
+            Map<String, Verdict> all = verdicts(names, run);
             Map<String, Verdict> asked = new LinkedHashMap<>();
             names.forEach(name -> asked.put(name, all.get(name)));
             return new Assessment(run, asked, null, null);
         };
     }
 
-    /** All promises that apply to a variant, with its measures and expectations. */
-    static Promises of(Variant variant) {
-        return run -> {
-            Judged judged = Judgement.inShort(
-                    new Simulated(variant, SecondLook.probed(run, variant.setup())));
-            return new Assessment(run, judged.verdicts(), null, judged);
-        };
+
+    /** The verdicts of some checkers in the catalogue, and of those on which they depend. */
+    static Map<String, Verdict> verdicts(List<String> names, Run run) {
+        List<String> needed = Lattice.related(names);
+        List<Checker> checkers = NoStorms.withAllCheckers().stream()
+                .filter(one -> names.contains(one.name()) || needed.contains(one.name()))
+                .toList();
+        Dossier dossier = new Dossier(run.history(), run.trace());
+        return NoStorms.qualified(CheckerRunner.judge(checkers, dossier), dossier);
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.load;
 
+import dev.anachron.load.yaml.SourceFiles;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -67,7 +69,7 @@ class SavedTextTest {
 
     private void assertRefusedCsv(String values, String message) throws Exception {
         write("rtt.csv", values);
-        Source task = SavedText.source(write("task.yaml", TASK).toString(), "a scenario");
+        Source task = SourceFiles.read(write("task.yaml", TASK).toString(), "a scenario");
         assertThatThrownBy(() -> ScenarioLoader.load(task, Overrides.NONE))
                 .hasMessageContaining(message);
     }

@@ -1,5 +1,7 @@
 package dev.anachron.load;
 
+import dev.anachron.load.systems.ConsistencyKeys;
+
 import dev.anachron.docs.Generated;
 import dev.anachron.load.section.Consistency;
 import dev.anachron.load.systems.SystemProfile;
@@ -68,8 +70,8 @@ class SystemsReferenceTest {
                 .entries()
                 .forEach(level -> row(
                         "`" + level.key() + "`"
-                                + here(profile.level(level.key(), Consistency.READS))
-                                + here(profile.level(level.key(), Consistency.WRITES)),
+                                + here(profile.level(level.key(), ConsistencyKeys.READS))
+                                + here(profile.level(level.key(), ConsistencyKeys.WRITES)),
                         level.value()));
         line("");
         line("Without `consistency`: `" + flow(SystemProfile.is(profile.tree(), "default")) + "` ("

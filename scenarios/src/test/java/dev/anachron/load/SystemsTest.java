@@ -1,5 +1,7 @@
 package dev.anachron.load;
 
+import dev.anachron.load.systems.ConsistencyKeys;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
@@ -39,7 +41,7 @@ class SystemsTest {
         List<List<String>> all = new ArrayList<>();
         for (String system : SYSTEMS) {
             all.add(List.of(system, "", "{}"));
-            for (String kind : Consistency.KEYS) {
+            for (String kind : ConsistencyKeys.KEYS) {
                 for (String level : profile(system).levels(kind)) {
                     String asked = "consistency: { " + kind + ": '" + level + "' },";
                     all.add(List.of(system, asked, "{}"));

@@ -1,5 +1,8 @@
 package dev.anachron.load.course;
 
+import dev.anachron.load.yaml.SourceFiles;
+import dev.anachron.run.sweep.Task;
+
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.SavedText;
 import dev.anachron.load.Source;
@@ -40,7 +43,7 @@ public final class LabReader {
      * @throws InvalidScenarioException if it is wrong, or one of its scenarios cannot be read
      */
     public static Lab read(Path file) throws InvalidScenarioException, UnreadableFileException {
-        return new LabReader(SavedText.source(file.toString(), "a lab")).read();
+        return new LabReader(SourceFiles.read(file.toString(), "a lab")).read();
     }
 
     private Lab read() throws InvalidScenarioException {
@@ -77,7 +80,7 @@ public final class LabReader {
                     title,
                     points,
                     (int) seeds,
-                    SavedText.beside(source, direct(scenario), "a scenario"));
+                    SourceFiles.beside(source, direct(scenario), "a scenario"));
         } catch (UnreadableFileException e) {
             problems.add(fields.placeOf("scenario"), String.valueOf(e.getMessage()));
             return null;

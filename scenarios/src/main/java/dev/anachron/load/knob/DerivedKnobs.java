@@ -127,7 +127,7 @@ public final class DerivedKnobs {
     }
 
     private void offer(String path, String label, long fromNanos, long toNanos) {
-        String range = Draft.duration(fromNanos) + ".." + Draft.duration(toNanos);
+        String range = Quantities.durationText(fromNanos) + ".." + Quantities.durationText(toNanos);
         offer(path, label, new Entry(HERE, "range", new Scalar(HERE, range)));
     }
 

@@ -47,7 +47,7 @@ final class KnobScale {
 
         String text(BigDecimal value) {
             return unit.equals(NANOS)
-                    ? Draft.duration(value.longValueExact())
+                    ? Quantities.durationText(value.longValueExact())
                     : value.stripTrailingZeros().toPlainString() + unit;
         }
     }

@@ -1,5 +1,7 @@
 package dev.anachron.load.measured;
 
+import dev.anachron.load.yaml.SourceFiles;
+
 import dev.anachron.load.SavedText;
 import dev.anachron.load.Source;
 import dev.anachron.load.UnreadableFileException;
@@ -69,7 +71,7 @@ public final class MeasuredFiles {
 
     private Tree values(Scalar name) {
         try {
-            Source file = SavedText.beside(source, String.valueOf(name.text()), "a CSV file");
+            Source file = SourceFiles.beside(source, String.valueOf(name.text()), "a CSV file");
             return values(name, file.name(), file.text());
         } catch (UnreadableFileException e) {
             problems.add(

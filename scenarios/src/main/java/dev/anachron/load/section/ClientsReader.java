@@ -1,5 +1,7 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.systems.ConsistencyKeys;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.base.SimTime;
@@ -73,8 +75,8 @@ public final class ClientsReader {
                     "Operations per second on average, at random instants, for example 50/s."),
             new Key("think", "The pause after each operation, instead of a rate. Default: 10ms."),
             new Key(
-                    Consistency.KEY,
-                    Syntax.either(Syntax.single(), Syntax.keys(Consistency.DECLARED)),
+                    ConsistencyKeys.KEY,
+                    Syntax.either(Syntax.single(), Syntax.keys(ConsistencyKeys.DECLARED)),
                     "The level of its reads, or of both: { reads: one, writes: all }. Default:"
                             + " the protocol's first level."),
             new Key(
@@ -335,7 +337,7 @@ public final class ClientsReader {
                     "the workload '" + kind.name() + "' needs one service; expected no shards");
         } else if (settings.levels().reads().equals(ConsistencyLevel.STRONG)) {
             problems.addUnlessLenient(
-                    client.placeOf(Consistency.KEY),
+                    client.placeOf(ConsistencyKeys.KEY),
                     "a client with a session reads from its own server, never by a broadcast;"
                             + " expected the level 'session', or 'leader' for a sync before each read");
         }

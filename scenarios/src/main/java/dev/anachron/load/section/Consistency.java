@@ -1,5 +1,7 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.systems.ConsistencyKeys;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
@@ -20,13 +22,7 @@ import org.jspecify.annotations.Nullable;
  * client uses.
  */
 public final class Consistency {
-    public static final String KEY = "consistency";
-    public static final String READS = "reads";
-    public static final String WRITES = "writes";
-    static final List<Key> DECLARED =
-            List.of(new Key(READS, "The level of reads."), new Key(WRITES, "The level of writes."));
 
-    public static final List<String> KEYS = Key.names(DECLARED);
 
     private final Cluster cluster;
     private final List<NodeId> asked;
@@ -55,23 +51,23 @@ public final class Consistency {
         Service service = service(cluster);
         List<ConsistencyLevel> reads = service.reads();
         List<ConsistencyLevel> writes = service.writes();
-        Tree tree = client.find(KEY);
+        Tree tree = client.find(ConsistencyKeys.KEY);
         if (tree instanceof Tree.Mapping) {
-            Fields both = Fields.ofOptional(tree, "'consistency'", KEYS, client.problems());
-            return new Levels(reader.read(both, READS, reads), reader.read(both, WRITES, writes));
+            Fields both = Fields.ofOptional(tree, "'consistency'", ConsistencyKeys.KEYS, client.problems());
+            return new Levels(reader.read(both, ConsistencyKeys.READS, reads), reader.read(both, ConsistencyKeys.WRITES, writes));
         }
-        return new Levels(reader.read(client, KEY, reads), writes.get(0));
+        return new Levels(reader.read(client, ConsistencyKeys.KEY, reads), writes.get(0));
     }
 
     /** The level of a single operation; null if it has none. */
     static @Nullable ConsistencyLevel level(
             Fields step, Command command, @Nullable Cluster cluster, List<NodeId> asked) {
-        if (cluster == null || step.find(KEY) == null) {
+        if (cluster == null || step.find(ConsistencyKeys.KEY) == null) {
             return null;
         }
         Service service = service(cluster);
         return new Consistency(cluster, asked)
-                .read(step, KEY, command.readsOnly() ? service.reads() : service.writes());
+                .read(step, ConsistencyKeys.KEY, command.readsOnly() ? service.reads() : service.writes());
     }
 
     /** The interface of the cluster for clients, which is the same for all shards. */

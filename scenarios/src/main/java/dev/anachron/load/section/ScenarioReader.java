@@ -33,6 +33,12 @@ public final class ScenarioReader {
     /** The key for the story of the scenario as written, beside those of its variants. */
     public static final String BASE_STORY = "base-story";
 
+    public static final String PARAMETERS = "parameters";
+    public static final String WRITTEN_FOR = "written-for";
+
+    /** The key for the paths whose values do not matter for the truth of the answer. */
+    public static final String ANSWER_SURVIVES = "answer-survives";
+
     /** The keys of the head, which is the same for all variants. */
     private static final List<Key> HEAD = List.of(
             new Key(
@@ -118,7 +124,7 @@ public final class ScenarioReader {
                     "The name of the scenario as written, beside its variants. Default: base."),
             new Key(BASE_STORY, "What the scenario as written does, in a sentence."),
             new Key(
-                    Parameters.KEY,
+                    PARAMETERS,
                     Syntax.mapOf(Syntax.mapOf(Syntax.mapOf(Syntax.any()))),
                     "Choices that --set takes by name. Each choice is a map of paths and values."
                             + " The first is the default."),
@@ -129,10 +135,10 @@ public final class ScenarioReader {
                             + " the first fault, how reads are answered, and the latency."),
             new Key("run", Syntax.oneOrMore(Syntax.single()), "The variants to run. Default: all."),
             new Key(
-                    WrittenFor.SURVIVES,
+                    ANSWER_SURVIVES,
                     Syntax.oneOrMore(Syntax.single()),
                     "Changes after which the answer is still true."),
-            new Key(WrittenFor.KEY, "Fingerprints of the set-ups that the text is about."),
+            new Key(WRITTEN_FOR, "Fingerprints of the set-ups that the text is about."),
             new Key(
                     "variants",
                     Syntax.mapOf(Defined.VARIANT),

@@ -1,5 +1,7 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.systems.ConsistencyKeys;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
@@ -93,7 +95,7 @@ public final class ScriptReader {
                             new Key("client", "The client that sends the operation.")),
                     OPERATIONS,
                     List.of(
-                            new Key(Consistency.KEY, "The level of this operation."),
+                            new Key(ConsistencyKeys.KEY, "The level of this operation."),
                             new Key(ASKS, "The node that the client asks first."),
                             new Key(CaptionsReader.KEY, "A caption for readers.")))
             .flatMap(List::stream)

@@ -199,31 +199,31 @@ public final class SystemInPlace {
     }
 
     private Mapping client(Mapping client) {
-        Tree given = client.value(Consistency.KEY);
-        String reads = profile.usual(Consistency.READS);
-        String writes = profile.usual(Consistency.WRITES);
+        Tree given = client.value(ConsistencyKeys.KEY);
+        String reads = profile.usual(ConsistencyKeys.READS);
+        String writes = profile.usual(ConsistencyKeys.WRITES);
         Place at = given == null ? place : given.place();
         if (given instanceof Scalar one) {
-            reads = offered(one, Consistency.READS);
-            writes = profile.level(SystemProfile.text(one), Consistency.WRITES) == null
+            reads = offered(one, ConsistencyKeys.READS);
+            writes = profile.level(SystemProfile.text(one), ConsistencyKeys.WRITES) == null
                     ? writes
                     : SystemProfile.text(one);
         } else if (given instanceof Mapping both) {
-            Tree ofReads = both.value(Consistency.READS);
-            Tree ofWrites = both.value(Consistency.WRITES);
-            reads = ofReads == null ? reads : offered(ofReads, Consistency.READS);
-            writes = ofWrites == null ? writes : offered(ofWrites, Consistency.WRITES);
+            Tree ofReads = both.value(ConsistencyKeys.READS);
+            Tree ofWrites = both.value(ConsistencyKeys.WRITES);
+            reads = ofReads == null ? reads : offered(ofReads, ConsistencyKeys.READS);
+            writes = ofWrites == null ? writes : offered(ofWrites, ConsistencyKeys.WRITES);
             if (both.entries().stream()
-                    .anyMatch(entry -> !Consistency.KEYS.contains(entry.key()))) {
+                    .anyMatch(entry -> !ConsistencyKeys.KEYS.contains(entry.key()))) {
                 return client; // the reader of this part reports it
             }
         } else if (given != null) {
             return client;
         }
         List<Entry> levels = new ArrayList<>();
-        Mapping changed = put(client, reads, Consistency.READS, at, levels);
-        changed = put(changed, writes, Consistency.WRITES, at, levels);
-        return changed.with(entry(client, Consistency.KEY, new Mapping(at, levels)));
+        Mapping changed = put(client, reads, ConsistencyKeys.READS, at, levels);
+        changed = put(changed, writes, ConsistencyKeys.WRITES, at, levels);
+        return changed.with(entry(client, ConsistencyKeys.KEY, new Mapping(at, levels)));
     }
 
     /** Adds the meaning of a level to the levels, and its other effects to the client. */
@@ -242,16 +242,16 @@ public final class SystemInPlace {
 
     private Mapping script(Mapping tree) {
         return eachOf(tree, "script", step -> {
-            Tree given = step.value(Consistency.KEY);
-            String kind = step.find("read") == null ? Consistency.WRITES : Consistency.READS;
+            Tree given = step.value(ConsistencyKeys.KEY);
+            String kind = step.find("read") == null ? ConsistencyKeys.WRITES : ConsistencyKeys.READS;
             String level = given == null ? null : offered(given, kind);
             Tree means = level == null ? null : profile.level(level, kind);
             Tree word = means instanceof Mapping mapping ? mapping.value("level") : means;
             return given == null || word == null
-                    ? step.without(given == null ? "" : Consistency.KEY)
+                    ? step.without(given == null ? "" : ConsistencyKeys.KEY)
                     : step.with(entry(
                             step,
-                            Consistency.KEY,
+                            ConsistencyKeys.KEY,
                             new Scalar(given.place(), SystemProfile.text(word))));
         });
     }

@@ -23,10 +23,9 @@ import java.util.stream.Stream;
  * default. Unlike a variant, a choice can also change the variants.
  */
 public final class Parameters {
-    public static final String KEY = "parameters";
 
     /** Keys that a choice cannot change. */
-    private static final List<String> FIXED = List.of("name", KEY);
+    private static final List<String> FIXED = List.of("name", ScenarioReader.PARAMETERS);
 
     private final Problems problems;
     /** For each parameter, its choices in the order of the file. */
@@ -40,7 +39,7 @@ public final class Parameters {
 
     public static Parameters of(Mapping root, Problems problems) {
         Parameters parameters = new Parameters(problems);
-        Tree tree = root.value(KEY);
+        Tree tree = root.value(ScenarioReader.PARAMETERS);
         if (tree instanceof Mapping mapping) {
             mapping.entries().forEach(parameters::offer);
         } else if (tree != null) {
@@ -145,7 +144,7 @@ public final class Parameters {
         }
         return left.isEmpty()
                 ? changed
-                : changed.with(new Entry(root.place(), KEY, new Mapping(root.place(), left)));
+                : changed.with(new Entry(root.place(), ScenarioReader.PARAMETERS, new Mapping(root.place(), left)));
     }
 
     private Entry choice(String name, List<Entry> wanted) {

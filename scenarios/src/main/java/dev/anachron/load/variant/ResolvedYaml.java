@@ -34,8 +34,8 @@ public final class ResolvedYaml {
                 .without(ToldReader.ANSWER) // the answer compares variants
                 .without(ToldReader.QUESTIONS)
                 .without(ScenarioReader.BASE_STORY)
-                .without(WrittenFor.SURVIVES)
-                .without(WrittenFor.KEY);
+                .without(ScenarioReader.ANSWER_SURVIVES)
+                .without(ScenarioReader.WRITTEN_FOR);
         if (plan.tree() != null) {
             tree = tree.with(
                     new Entry(NOWHERE, "base", new Scalar(plan.tree().place(), plan.name())));

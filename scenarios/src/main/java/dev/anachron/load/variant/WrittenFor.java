@@ -26,10 +26,7 @@ import java.util.stream.Stream;
  *     survives
  */
 public record WrittenFor(List<String> fingerprints) {
-    public static final String KEY = "written-for";
 
-    /** The key for the paths whose values do not matter for the truth of the answer. */
-    public static final String SURVIVES = "answer-survives";
 
     /** For a text that fits no set-up in its file. */
     public static final WrittenFor NONE = new WrittenFor(List.of("none"));
@@ -54,7 +51,7 @@ public record WrittenFor(List<String> fingerprints) {
         for (Plan plan : new ScenarioReader(Objects.requireNonNull(top)).plans()) {
             Mapping variant = ResolvedYaml.variant(root, plan, ignored);
             all.add(ofRun(variant));
-            if (root.value(SURVIVES) != null) {
+            if (root.value(ScenarioReader.ANSWER_SURVIVES) != null) {
                 all.add(ofAnswer(root, variant));
             }
         }
@@ -63,10 +60,10 @@ public record WrittenFor(List<String> fingerprints) {
 
     /** The set-ups that a scenario names. */
     public static WrittenFor read(Fields top) {
-        return new WrittenFor(List.of(top.read(KEY, String::strip, "").split(" ", -1)));
+        return new WrittenFor(List.of(top.read(ScenarioReader.WRITTEN_FOR, String::strip, "").split(" ", -1)));
     }
 
-    /** Reports paths of {@link #SURVIVES} that cannot be part of a run. */
+    /** Reports paths of {@link #ScenarioReader.ANSWER_SURVIVES} that cannot be part of a run. */
     public static void check(Fields top) {
         for (Fields.Word path : survived(top.mapping(), top.problems())) {
             String first = Changes.split(path.text()).get(0);
@@ -83,12 +80,12 @@ public record WrittenFor(List<String> fingerprints) {
 
     /** Whether the variant differs from one that the author knew only in paths that the answer survives. */
     public boolean fitsAnswer(Mapping root, Mapping variant) {
-        return root.value(SURVIVES) != null && fingerprints.contains(ofAnswer(root, variant));
+        return root.value(ScenarioReader.ANSWER_SURVIVES) != null && fingerprints.contains(ofAnswer(root, variant));
     }
 
     /** The line for a file. */
     public String line() {
-        return KEY + ": " + text()
+        return ScenarioReader.WRITTEN_FOR + ": " + text()
                 + "  # delete this line if you rewrite the text for another set-up";
     }
 
@@ -98,7 +95,7 @@ public record WrittenFor(List<String> fingerprints) {
 
     /** The scenario with these set-ups in it. */
     public Mapping in(Mapping root) {
-        return root.with(new Entry(NOWHERE, KEY, new Scalar(NOWHERE, text())));
+        return root.with(new Entry(NOWHERE, ScenarioReader.WRITTEN_FOR, new Scalar(NOWHERE, text())));
     }
 
     private static String ofRun(Mapping variant) {
@@ -117,7 +114,7 @@ public record WrittenFor(List<String> fingerprints) {
     }
 
     private static List<Fields.Word> survived(Mapping root, Problems problems) {
-        Tree paths = root.value(SURVIVES);
+        Tree paths = root.value(ScenarioReader.ANSWER_SURVIVES);
         return paths == null ? List.of() : Fields.words(paths, problems);
     }
 

@@ -365,4 +365,13 @@ public final class Quantities {
         }
         return new Quantity(new BigDecimal(matcher.group(1)), matcher.group(2).strip());
     }
+
+    /** A duration without rounding. */
+    public static String durationText(long nanos) {
+        if (nanos % 1_000_000 == 0) {
+            long millis = nanos / 1_000_000;
+            return millis % 1_000 == 0 && millis > 0 ? millis / 1_000 + "s" : millis + "ms";
+        }
+        return nanos % 1_000 == 0 ? nanos / 1_000 + "us" : nanos + "ns";
+    }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.run.cause;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
@@ -133,7 +135,7 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
     private static String text(ScriptStep step) {
         String level =
                 step.level() == null ? "" : ", consistency: " + step.level().text();
-        return "{ at: " + Draft.duration(step.atNanos()) + ", client: " + step.client() + ", "
+        return "{ at: " + Quantities.durationText(step.atNanos()) + ", client: " + step.client() + ", "
                 + function(step.command()) + ": " + argument(step.command()) + level
                 + (step.asks() == null ? "" : ", asks: " + step.asks()) + " }";
     }
@@ -211,9 +213,9 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
     /** The frame with another such end. */
     static Draft ending(Draft frame, Setup setup, long nanos) {
         Draft ended = frame.with(
-                "duration", Draft.duration(nanos + setup.durationNanos() - endNanos(setup)));
+                "duration", Quantities.durationText(nanos + setup.durationNanos() - endNanos(setup)));
         return setup.endsWithReads()
-                ? ended.with(FinalReadsReader.KEY + ".heal", Draft.duration(nanos))
+                ? ended.with(FinalReadsReader.KEY + ".heal", Quantities.durationText(nanos))
                 : ended;
     }
 
@@ -224,12 +226,12 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
             var fault = setup.faults().get(i - 1);
             long at = to.applyAsLong(fault.atNanos());
             if (fault.when() == null || at > 0) {
-                moved = moved.withText("faults." + i + ".at", Draft.duration(at));
+                moved = moved.withText("faults." + i + ".at", Quantities.durationText(at));
             }
             String lasting = "faults." + i + ".for";
             if (fault.when() == null && !frame.text(lasting).isEmpty()) {
                 long end = to.applyAsLong(fault.atNanos() + fault.forNanos());
-                moved = moved.with(lasting, Draft.duration(end - at));
+                moved = moved.with(lasting, Quantities.durationText(end - at));
             }
         }
         return new Candidate(

@@ -1,5 +1,7 @@
 package dev.anachron.run.cause;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
@@ -64,7 +66,7 @@ final class MessageFaultSearch {
         while (sooner && Schedule.isDrawn(trying.smallest())) {
             Candidate whole = trying.smallest();
             long nanos = whole.setup().orElseThrow().durationNanos() / 2;
-            String half = Draft.duration(nanos - nanos % SimTime.MILLI);
+            String half = Quantities.durationText(nanos - nanos % SimTime.MILLI);
             sooner = trying.first(LongStream.rangeClosed(1, SOONER_SEEDS)
                             .mapToObj(seed -> whole.with(frame ->
                                     frame.with("duration", half).with("seed", Long.toString(seed))))

@@ -1,5 +1,7 @@
 package dev.anachron.run.cause;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Simulation;
@@ -97,7 +99,7 @@ final class Scripting {
             String paused = scripted.frame().text(fault + ".pause");
             for (ScriptStep step : scripted.steps()) {
                 if (isLocked(step.command()) && paused.equals(step.client().name())) {
-                    String before = Draft.duration(step.atNanos() - SimTime.MILLI);
+                    String before = Quantities.durationText(step.atNanos() - SimTime.MILLI);
                     interrupted.add(scripted.with(frame -> frame.with(fault + ".at", before)
                             .with(fault + ".pause", "{ on: " + paused + ", within: handler }")));
                 }

@@ -24,6 +24,9 @@ import java.util.Objects;
 public final class Courses {
     private static final String FILE = "syllabus.yaml";
 
+    /** The guide for courses has published this path. */
+    private static final String FOLDER = "/dev/anachron/run/course/";
+
     private Courses() {}
 
     /**
@@ -32,7 +35,7 @@ public final class Courses {
      * @param scenarios the names of its scenarios
      */
     public static Syllabus shipped(List<String> scenarios) throws InvalidScenarioException {
-        try (InputStream in = Courses.class.getResourceAsStream(FILE)) {
+        try (InputStream in = Courses.class.getResourceAsStream(FOLDER + FILE)) {
             String text =
                     new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
             return SyllabusReader.read(new Source(FILE, text), scenarios);

@@ -1,5 +1,7 @@
 package dev.anachron.run.explore;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.load.Draft;
 import dev.anachron.report.DescriptionParts;
@@ -66,10 +68,10 @@ public final class Counterexample {
                 Letter letter = taken.letter();
                 flights.arrived(space.archive().sender(letter), node, letter.number(), at);
             } else if (step.input instanceof Input.Fired fired) {
-                faults.add("{ at: " + Draft.duration(at) + ", timeout: "
+                faults.add("{ at: " + Quantities.durationText(at) + ", timeout: "
                         + timeout(node, fired.timer()) + " }");
             } else {
-                faults.add("{ at: " + Draft.duration(at) + ", for: " + Draft.duration(stepNanos / 2)
+                faults.add("{ at: " + Quantities.durationText(at) + ", for: " + Quantities.durationText(stepNanos / 2)
                         + ", crash: " + node + " }");
             }
             long sent = step.input instanceof Input.Restarted ? at + stepNanos / 2 : at;

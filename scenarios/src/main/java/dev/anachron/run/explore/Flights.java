@@ -1,5 +1,7 @@
 package dev.anachron.run.explore;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.Draft;
@@ -60,7 +62,7 @@ final class Flights {
         List<String> turns = flights.stream()
                 .map(one -> one.latencyNanos == SimTime.NEVER
                         ? NEVER
-                        : Draft.duration(one.latencyNanos))
+                        : Quantities.durationText(one.latencyNanos))
                 .collect(Collectors.toCollection(ArrayList::new));
         while (turns.get(turns.size() - 1).equals(NEVER)) {
             turns.remove(turns.size() - 1);

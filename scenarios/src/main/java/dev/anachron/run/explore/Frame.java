@@ -1,5 +1,7 @@
 package dev.anachron.run.explore;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultKind.Shape;
 import dev.anachron.fault.Faults;
@@ -63,7 +65,7 @@ record Frame(Draft draft, List<String> faults, List<String> ofNodes, long seed, 
                     && planned.forNanos() > endNanos - planned.atNanos();
             String fault = (outlasts
                             ? draft.with(
-                                    item + ".for", Draft.duration(endNanos - planned.atNanos()))
+                                    item + ".for", Quantities.durationText(endNanos - planned.atNanos()))
                             : draft)
                     .text(item);
             faults.add(fault);
@@ -111,7 +113,7 @@ record Frame(Draft draft, List<String> faults, List<String> ofNodes, long seed, 
         String regions = draft.text("network.regions");
         String network = "{ latency: { in-turn: [never] }, links: " + links
                 + (regions.isEmpty() ? "" : ", regions: " + regions) + " }";
-        return with(all).with("network", network).with("duration", Draft.duration(durationNanos));
+        return with(all).with("network", network).with("duration", Quantities.durationText(durationNanos));
     }
 
     private static Setup setup(Scenario scenario) {

@@ -1,5 +1,7 @@
 package dev.anachron.run.grade;
 
+import dev.anachron.run.VariantPromises;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.SimulationException;
@@ -155,7 +157,7 @@ public final class Grading {
         Recording watched = (setup, from, overseer) ->
                 Watchdog.of(() -> Recording.whole(stores).simulate(setup, from, overseer));
         RunResult result =
-                new BoundedRun(variant.setup(), seed, LIMITS, Promises.of(variant)).run(watched);
+                new BoundedRun(variant.setup(), seed, LIMITS, new VariantPromises(variant)).run(watched);
         Judged judged = result.judged();
         if (judged != null) {
             return judged;

@@ -1,5 +1,7 @@
 package dev.anachron.run.hunt;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
@@ -122,7 +124,7 @@ final class Action {
                 false,
                 TREES.map(
                         "at",
-                        Draft.duration(atNanos),
+                        Quantities.durationText(atNanos),
                         "when",
                         when,
                         "until",

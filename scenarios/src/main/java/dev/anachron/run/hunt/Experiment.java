@@ -1,5 +1,7 @@
 package dev.anachron.run.hunt;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.convergence.Convergence;
@@ -43,7 +45,7 @@ record Experiment(Stage stage, long seed, List<Strike> faults, long endNanos) {
                 .with("seed", FaultSampler.TREES.of(seed))
                 .with(
                         "duration",
-                        FaultSampler.TREES.of(Draft.duration(
+                        FaultSampler.TREES.of(Quantities.durationText(
                                 endNanos + 3 * subject.quietNanos() + SimTime.seconds(3))));
         long lastNanos = faults.stream().mapToLong(Strike::atNanos).reduce(endNanos, Math::max);
         Optional<Draft> asWritten =

@@ -1,5 +1,7 @@
 package dev.anachron.run.hunt;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.Targets;
 import dev.anachron.load.Draft;
@@ -99,7 +101,7 @@ record FaultSampler(Stage stage, Vocabulary vocabulary, RandomStream random) {
                         false,
                         TREES.map(
                                 "at",
-                                Draft.duration(atNanos),
+                                Quantities.durationText(atNanos),
                                 "for",
                                 Times.length(spanNanos),
                                 kind.text(),
@@ -141,7 +143,7 @@ record FaultSampler(Stage stage, Vocabulary vocabulary, RandomStream random) {
                     atNanos,
                     way,
                     true,
-                    TREES.map("at", Draft.duration(atNanos), way.text(), argument)));
+                    TREES.map("at", Quantities.durationText(atNanos), way.text(), argument)));
         }
         return strikes;
     }

@@ -1,5 +1,7 @@
 package dev.anachron.run.hunt;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.Cue;
 import dev.anachron.fault.Targets;
@@ -62,7 +64,7 @@ record LeaderChanges(Stage stage, RandomStream random) {
                         "after",
                         Times.length(random.between(0, 10 * stage.scales().latencyNanos()))));
             }
-            Tree.Mapping start = TREES.map("at", Draft.duration(atNanos), "when", when);
+            Tree.Mapping start = TREES.map("at", Quantities.durationText(atNanos), "when", when);
             String leader = when == null ? "leader" : Targets.IT;
             List<String> side = stage.nodes().size() > 3 && random.chance(0.5)
                     ? List.of(leader, random.pick(stage.nodes()))
@@ -87,7 +89,7 @@ record LeaderChanges(Stage stage, RandomStream random) {
         long atNanos = fromNanos;
         for (int i = 0; i < HANDOVERS; i++) {
             long forNanos = random.between(timeoutNanos / 4, timeoutNanos);
-            Tree.Mapping start = TREES.map("at", Draft.duration(atNanos), "when", REQUEST);
+            Tree.Mapping start = TREES.map("at", Quantities.durationText(atNanos), "when", REQUEST);
             strikes.add(strike(
                     atNanos,
                     start.with(TREES.entry("for", Times.length(forNanos))),

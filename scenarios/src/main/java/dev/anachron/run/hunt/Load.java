@@ -1,5 +1,7 @@
 package dev.anachron.run.hunt;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
@@ -163,8 +165,8 @@ final class Load {
                         "rate",
                         Digits.text(Math.max(0.01, perSecond), perSecond < 3 ? 2 : 0) + "/s"))
                 .with(TREES.entry(
-                        "retry", Draft.duration(Demands.retries(plan) ? retryNanos : timeoutNanos)))
-                .with(TREES.entry("timeout", Draft.duration(timeoutNanos)));
+                        "retry", Quantities.durationText(Demands.retries(plan) ? retryNanos : timeoutNanos)))
+                .with(TREES.entry("timeout", Quantities.durationText(timeoutNanos)));
     }
 
     /** A client that only reads or only writes stays so. */
@@ -233,12 +235,12 @@ final class Load {
                     client(frame, clients.size() + 1),
                     plan,
                     Workload.UNTIL.name(),
-                    Draft.duration(stopNanos)));
+                    Quantities.durationText(stopNanos)));
             for (NodeId node : plan.settings().sees()) {
                 if (asked.add(node)) {
                     keys.forEach(key -> reads.add(TREES.map(
                             "at",
-                            Draft.duration(readNanos),
+                            Quantities.durationText(readNanos),
                             "client",
                             plan.settings().id(),
                             "read",

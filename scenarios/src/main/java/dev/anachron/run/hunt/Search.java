@@ -1,5 +1,7 @@
 package dev.anachron.run.hunt;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
@@ -114,7 +116,7 @@ final class Search {
     /** The scenario up to a moment. */
     private static Draft cut(Draft whole, Setup setup, long endNanos) {
         Draft draft =
-                whole.withText("duration", Draft.duration(Math.max(SimTime.MICRO, endNanos + 1)));
+                whole.withText("duration", Quantities.durationText(Math.max(SimTime.MICRO, endNanos + 1)));
         for (int i = setup.faults().size(); i >= 1; i--) {
             draft = setup.faults().get(i - 1).atNanos() > endNanos
                     ? draft.without("faults." + i)

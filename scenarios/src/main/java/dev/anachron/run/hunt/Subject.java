@@ -1,5 +1,7 @@
 package dev.anachron.run.hunt;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -186,16 +188,16 @@ final class Subject {
                 .map(setup -> experiment
                         .with(
                                 "duration",
-                                Draft.duration(healNanos
+                                Quantities.durationText(healNanos
                                         + setup.durationNanos()
                                         - setup.finalReads().healNanos()))
                         .with(
                                 FinalReadsReader.KEY,
                                 FaultSampler.TREES.map(
                                         "heal",
-                                        Draft.duration(healNanos),
+                                        Quantities.durationText(healNanos),
                                         "wait",
-                                        Draft.duration(setup.finalReads().waitNanos()))));
+                                        Quantities.durationText(setup.finalReads().waitNanos()))));
     }
 
     long longestTimeoutNanos() {

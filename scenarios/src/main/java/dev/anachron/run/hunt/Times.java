@@ -1,5 +1,7 @@
 package dev.anachron.run.hunt;
 
+import dev.anachron.load.yaml.Quantities;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.load.Draft;
 
@@ -19,7 +21,7 @@ final class Times {
 
     /** A length in the notation of scenarios. */
     static String length(long nanos) {
-        return Draft.duration(rounded(nanos));
+        return Quantities.durationText(rounded(nanos));
     }
 
     /** A moment, cut to whole milliseconds if the network takes one, and otherwise to microseconds. */

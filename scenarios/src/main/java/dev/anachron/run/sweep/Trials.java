@@ -1,5 +1,7 @@
 package dev.anachron.run.sweep;
 
+import dev.anachron.run.VariantPromises;
+
 import dev.anachron.check.Verdict;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.history.Operation;
@@ -171,7 +173,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     private Ending ending(Variant variant, long seed) {
         try (TraceStores stores = TraceStores.temporary()) {
             // All events are kept only if a checker reads them; most checkers need a fifth.
-            RunResult result = new BoundedRun(variant.setup(), seed, limits, Promises.of(variant))
+            RunResult result = new BoundedRun(variant.setup(), seed, limits, new VariantPromises(variant))
                     .run(
                             readThrough.contains(variant.name())
                                     ? Recording.whole(stores)
