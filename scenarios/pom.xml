@@ -89,14 +89,14 @@
       <resource>
         <directory>src/main/resources</directory>
         <excludes>
-          <exclude>dev/anachron/cli/version.properties</exclude>
+          <exclude>dev/anachron/run/version.properties</exclude>
         </excludes>
       </resource>
       <resource>
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
         <includes>
-          <include>dev/anachron/cli/version.properties</include>
+          <include>dev/anachron/run/version.properties</include>
         </includes>
       </resource>
       <resource>
@@ -106,7 +106,7 @@
       <!-- For the index of a site. -->
       <resource>
         <directory>../docs/reference</directory>
-        <targetPath>dev/anachron/run/course</targetPath>
+        <targetPath>dev/anachron/teach/course</targetPath>
         <includes>
           <include>textbooks.md</include>
         </includes>
@@ -243,7 +243,7 @@
             <configuration>
               <arguments>
                 <argument>src/build/Commit.java</argument>
-                <argument>${project.build.outputDirectory}/dev/anachron/cli/commit.txt</argument>
+                <argument>${project.build.outputDirectory}/dev/anachron/run/commit.txt</argument>
               </arguments>
             </configuration>
           </execution>

@@ -1,6 +1,6 @@
 /**
  * @fileoverview What the page's scripts find there and do not define: their data, which dev.anachron.player.Film and
- * dev.anachron.browser.Embedded write, D3, and what the compiler's own list of browser interfaces lacks.
+ * dev.anachron.run.Embedded write, D3, and what the compiler's own list of browser interfaces lacks.
  * @externs
  */
 
@@ -329,5 +329,5 @@ DOMPoint.prototype.matrixTransform = function (matrix) {};
 /** @typedef {{file: string, anchor: string, page: string, title: string, written: boolean, text: string}} */
 var ManualSection;
 
-/** @type {!Array<!ManualSection>} The index that dev.anachron.run.manual.Manual writes. */
+/** @type {!Array<!ManualSection>} The index that dev.anachron.teach.manual.Manual writes. */
 var MANUAL_SECTIONS;

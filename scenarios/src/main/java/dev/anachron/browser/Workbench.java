@@ -1,6 +1,7 @@
 package dev.anachron.browser;
+import dev.anachron.run.Embedded;
 
-import dev.anachron.cli.Shell;
+import dev.anachron.run.Shell;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.engine.Simulation;
@@ -21,8 +22,8 @@ import dev.anachron.report.Report;
 import dev.anachron.result.ResultJson;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
-import dev.anachron.run.course.Goal;
-import dev.anachron.run.course.Solution;
+import dev.anachron.teach.course.Goal;
+import dev.anachron.teach.course.Solution;
 
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,12 +1,38 @@
 package dev.anachron.cli;
+import dev.anachron.cli.scenario.NewCommand;
+import dev.anachron.cli.scenario.ShowCommand;
+import dev.anachron.cli.check.CheckCommand;
+import dev.anachron.cli.search.ShrinkCommand;
+import dev.anachron.cli.search.BlameCommand;
+import dev.anachron.cli.search.ExploreCommand;
+import dev.anachron.cli.search.OddsCommand;
+import dev.anachron.cli.search.MergeCommand;
+import dev.anachron.cli.result.TestCommand;
+import dev.anachron.cli.result.ReplayCommand;
+import dev.anachron.cli.bench.BenchCommand;
+import dev.anachron.cli.teach.SiteCommand;
+import dev.anachron.cli.search.SweepCommand;
+import dev.anachron.cli.scenario.ListCommand;
+import dev.anachron.cli.result.ExportCommand;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.teach.GradeCommand;
+import dev.anachron.cli.result.ExportTestCommand;
+import dev.anachron.run.Version;
+import dev.anachron.cli.scenario.ValidateCommand;
+import dev.anachron.cli.search.HuntCommand;
+import dev.anachron.cli.result.ReportCommand;
+import dev.anachron.cli.result.CompareCommand;
+import dev.anachron.cli.result.VerifyCommand;
+import dev.anachron.cli.run.RunCommand;
+import dev.anachron.cli.maelstrom.MaelstromCommand;
 
 import picocli.CommandLine.IVersionProvider;
 
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
 
-import dev.anachron.library.OwnProtocols;
-import dev.anachron.library.UnusableProtocolException;
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.plugin.UnusableProtocolException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

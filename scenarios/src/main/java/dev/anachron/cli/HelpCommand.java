@@ -1,6 +1,7 @@
 package dev.anachron.cli;
+import dev.anachron.cli.terminal.Exit;
 
-import dev.anachron.load.Nearest;
+import dev.anachron.text.Nearest;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

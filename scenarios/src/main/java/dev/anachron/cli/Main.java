@@ -1,4 +1,6 @@
 package dev.anachron.cli;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Exit;
 
 import java.io.FileDescriptor;
 import java.io.PrintWriter;
@@ -26,7 +28,7 @@ public final class Main {
     }
 
     /** Runs a command and returns its exit code; never throws an exception. */
-    static int run(String[] args, PrintWriter out, PrintWriter err) {
+    public static int run(String[] args, PrintWriter out, PrintWriter err) {
         Failures failures = new Failures();
         if (garbled(args)) {
             err.println(

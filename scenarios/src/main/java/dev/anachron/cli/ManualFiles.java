@@ -1,7 +1,8 @@
 package dev.anachron.cli;
+import dev.anachron.run.Version;
 
-import dev.anachron.run.manual.Manual;
-import dev.anachron.run.manual.ManualSources;
+import dev.anachron.teach.manual.Manual;
+import dev.anachron.teach.manual.ManualSources;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /** Writes the manual as a site has it. The build puts it into the packages. */
-final class ManualFiles {
+public final class ManualFiles {
     private ManualFiles() {}
 
     /** Writes into the folder that is the only argument. */

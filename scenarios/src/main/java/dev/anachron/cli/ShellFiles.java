@@ -1,4 +1,5 @@
 package dev.anachron.cli;
+import dev.anachron.run.Version;
 
 import dev.anachron.library.Library;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * Creates the man page and the completion for Bash from the commands' own help. The build puts them
  * into the packages.
  */
-final class ShellFiles {
+public final class ShellFiles {
     private static final String SCENARIO = "SCENARIO";
 
     private ShellFiles() {}
@@ -29,7 +30,7 @@ final class ShellFiles {
     }
 
     /** Every parameter that takes a scenario completes the names of the catalogue, or else files. */
-    static String completion() {
+    public static String completion() {
         CommandLine all = Main.commandLine();
         List<String> names = new Library().names();
         for (CommandLine command : all.getSubcommands().values()) {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The operations in histories, with all their names. */
-enum Function {
+public enum Function {
     READ("read", "get", "r"),
     WRITE("write", "put", "w", "set"),
     CAS("cas", "compare-and-set"),
@@ -55,7 +55,7 @@ enum Function {
     }
 
     /** The operation with this name in any spelling, without a colon; null for none. */
-    static @Nullable Function of(String name) {
+    public static @Nullable Function of(String name) {
         Function function = BY_NAME.get(name);
         return function != null ? function : BY_NAME.get(hyphened(name.strip()));
     }
@@ -69,7 +69,7 @@ enum Function {
      * The message about an operation whose objects cannot be checked here; null if the operation is
      * unknown.
      */
-    static @Nullable String ofOthers(String name) {
+    public static @Nullable String ofOthers(String name) {
         if (name.equals("transfer")) {
             return ":transfer is a transfer between accounts; expected only reads of all accounts beside it,"
                     + " which --model bank judges";
@@ -83,7 +83,7 @@ enum Function {
     }
 
     /** All names. */
-    static List<String> names() {
+    public static List<String> names() {
         return List.copyOf(BY_NAME.keySet());
     }
 
@@ -96,12 +96,12 @@ enum Function {
     }
 
     /** The name for messages. */
-    String text() {
+    public String text() {
         return names.get(0);
     }
 
     /** Whether the end of a successful operation repeats its argument. */
-    boolean repeats() {
+    public boolean repeats() {
         return switch (this) {
             case DELETE, ACQUIRE, RELEASE -> false;
             default -> !answers();
@@ -109,7 +109,7 @@ enum Function {
     }
 
     /** Whether the end of a successful operation must have a result. */
-    boolean answers() {
+    public boolean answers() {
         return switch (this) {
             case READ, DEQUEUE, DRAIN, GENERATE, TRANSACTION -> true;
             default -> false;
@@ -117,7 +117,7 @@ enum Function {
     }
 
     /** Whether it needs an argument. */
-    boolean needsArgument() {
+    public boolean needsArgument() {
         return switch (this) {
             case WRITE, CAS, ADD, INSERT, REMOVE, APPEND, PUT_IF_ABSENT, ENQUEUE, TRANSACTION ->
                 true;
@@ -126,12 +126,12 @@ enum Function {
     }
 
     /** Whether the value of the object may cause a refusal. */
-    boolean conditional() {
+    public boolean conditional() {
         return this == CAS || this == PUT_IF_ABSENT;
     }
 
     /** Whether a successful operation may answer {@code false}. */
-    boolean mayBeDenied() {
+    public boolean mayBeDenied() {
         return switch (this) {
             case WRITE, APPEND, ENQUEUE, INCREMENT, DECREMENT -> false;
             default -> true;

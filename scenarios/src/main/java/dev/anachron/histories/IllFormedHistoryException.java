@@ -12,7 +12,7 @@ public final class IllFormedHistoryException extends Exception {
     // Exceptions are never serialised here, so the problems need not be either.
     private final transient List<Problem> problems;
 
-    IllFormedHistoryException(List<Problem> problems) {
+    public IllFormedHistoryException(List<Problem> problems) {
         super(problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
         this.problems = List.copyOf(problems);
     }

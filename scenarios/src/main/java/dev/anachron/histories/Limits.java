@@ -7,22 +7,22 @@ import dev.anachron.text.MalformedException;
 import java.io.IOException;
 
 /** The limits of a history, far above real use, so that a damaged file is refused before it fills the memory. */
-final class Limits {
+public final class Limits {
     /** The greatest number of values within each other. */
-    static final int DEPTH = 100;
+    public static final int DEPTH = 100;
 
     /** The greatest number of characters of a number. */
-    static final int NUMBER = 1_000;
+    public static final int NUMBER = 1_000;
 
     /** The greatest number of characters of a text or a word. */
-    static final int TEXT = 10_000_000;
+    public static final int TEXT = 10_000_000;
 
     /** The greatest number of characters of a line, in formats with an operation per line. */
     static final int LINE = 50_000_000;
 
     private Limits() {}
 
-    static MalformedException tooLong(String what, int most, int line, int column) {
+    public static MalformedException tooLong(String what, int most, int line, int column) {
         return new MalformedException(
                 line,
                 column,
@@ -30,13 +30,13 @@ final class Limits {
                         + " characters; expected a shorter one");
     }
 
-    static MalformedException tooDeep(int line, int column) {
+    public static MalformedException tooDeep(int line, int column) {
         return new MalformedException(
                 line, column, "more than " + DEPTH + " values within each other");
     }
 
     /** Removes and returns the rest of the line, without its end. */
-    static String line(Characters in) throws IOException, MalformedException {
+    public static String line(Characters in) throws IOException, MalformedException {
         StringBuilder line = new StringBuilder();
         while (in.peek() != Characters.END && in.peek() != '\n') {
             if (line.length() >= LINE) {
@@ -49,7 +49,7 @@ final class Limits {
     }
 
     /** Skips the rest of the line, which may have any length. */
-    static void skipLine(Characters in) throws IOException, MalformedException {
+    public static void skipLine(Characters in) throws IOException, MalformedException {
         boolean ended = false;
         while (!ended && in.peek() != Characters.END) {
             ended = in.read() == '\n';

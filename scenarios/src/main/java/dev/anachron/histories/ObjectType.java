@@ -45,22 +45,22 @@ public enum ObjectType {
         return Stream.of(values()).map(ObjectType::text).toList();
     }
 
-    boolean knows(Function function) {
+    public boolean knows(Function function) {
         return functions.contains(function);
     }
 
     /** The message about an operation that this type does not have. */
-    String refusal(Function function) {
+    public String refusal(Function function) {
         return "a " + text + " knows no :" + function.text() + "; expected one of "
                 + Function.listed(functions());
     }
 
-    List<Function> functions() {
+    public List<Function> functions() {
         return List.copyOf(functions);
     }
 
     /** The first type with all these operations, or {@link #AUTO}. */
-    static ObjectType of(Set<Function> functions) {
+    public static ObjectType of(Set<Function> functions) {
         return Stream.of(values())
                 .filter(type -> type.functions.containsAll(functions))
                 .findFirst()

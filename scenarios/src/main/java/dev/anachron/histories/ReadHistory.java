@@ -42,7 +42,7 @@ public record ReadHistory(
     }
 
     /** This history, to be judged by the order of its changes, and not only by whether one is lost. */
-    ReadHistory inOrder() {
+    public ReadHistory inOrder() {
         return new ReadHistory(
                 file, format, type, versioned, remark, history, lines, null, order, notes, faults);
     }

@@ -34,12 +34,12 @@ public enum TimeUnit {
         return Stream.of(values()).map(unit -> unit.text).toList();
     }
 
-    String title() {
+    public String title() {
         return title;
     }
 
     /** The power of ten that gives nanoseconds. */
-    int exponent() {
+    public int exponent() {
         return exponent;
     }
 }

@@ -33,7 +33,7 @@ public enum Workload {
     }
 
     /** What its processes do; nothing if each transaction says that itself. */
-    List<String> functions() {
+    public List<String> functions() {
         return switch (this) {
             case LIST_APPEND, REGISTERS -> List.of();
             case BANK -> List.of("read", "transfer");

@@ -1,10 +1,10 @@
 package dev.anachron.lab;
 
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.histories.HistoryFile;
+import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.IllFormedHistoryException;
 import dev.anachron.histories.ReadHistory;
-import dev.anachron.load.Nearest;
+import dev.anachron.text.Nearest;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.HistoryJudgement;
 import dev.anachron.run.Judgement;

@@ -7,12 +7,12 @@ import dev.anachron.report.SearchOutcome;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.run.Runs;
-import dev.anachron.run.cause.Specimen;
-import dev.anachron.run.hunt.Hunt;
-import dev.anachron.run.hunt.Scope;
-import dev.anachron.run.hunt.Sighting;
-import dev.anachron.run.hunt.UnhuntableException;
-import dev.anachron.run.sweep.ThisMachine;
+import dev.anachron.search.shrink.Specimen;
+import dev.anachron.search.hunt.Hunt;
+import dev.anachron.search.hunt.Scope;
+import dev.anachron.search.hunt.Sighting;
+import dev.anachron.search.hunt.UnhuntableException;
+import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design.Part;
 

@@ -1,15 +1,16 @@
 package dev.anachron.library;
+import dev.anachron.text.Resources;
 
 import dev.anachron.load.yaml.SourceFiles;
 
 import dev.anachron.load.Heading;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Nearest;
-import dev.anachron.load.SavedText;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.SavedText;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.StoredScenario;
-import dev.anachron.load.UnreadableFileException;
+import dev.anachron.text.UnreadableFileException;
 import dev.anachron.result.StoredFolders;
 
 import java.io.File;

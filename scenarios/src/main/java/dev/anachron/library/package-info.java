@@ -1,4 +1,4 @@
-/** Finds scenarios, those of the catalogue by name and others by their paths, and protocols of the user. */
+/** Finds scenarios: those of the catalogue by name, and others by their paths. */
 @NullMarked
 package dev.anachron.library;
 

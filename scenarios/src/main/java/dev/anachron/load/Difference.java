@@ -1,10 +1,10 @@
 package dev.anachron.load;
 
 import dev.anachron.load.knob.KnobsReader;
-import dev.anachron.load.section.ScenarioReader;
+import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.variant.WrittenFor;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;

@@ -2,12 +2,12 @@ package dev.anachron.load;
 
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.FaultsReader;
-import dev.anachron.load.section.ScenarioReader;
+import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;

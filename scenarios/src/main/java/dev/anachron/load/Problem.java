@@ -1,6 +1,6 @@
 package dev.anachron.load;
 
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 
 /**
  * A problem of a scenario.

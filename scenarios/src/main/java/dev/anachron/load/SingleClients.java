@@ -3,7 +3,7 @@ package dev.anachron.load;
 import dev.anachron.base.NodeId;
 import dev.anachron.load.section.ClientsReader;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Setup;

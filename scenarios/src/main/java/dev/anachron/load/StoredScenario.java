@@ -1,6 +1,6 @@
 package dev.anachron.load;
 
-import dev.anachron.load.section.ScenarioReader;
+import dev.anachron.load.document.ScenarioReader;
 
 /**
  * Opens the scenario of a result, a sweep or a kept test. A release has run it, so it must run

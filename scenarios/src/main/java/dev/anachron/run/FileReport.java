@@ -10,7 +10,7 @@ import dev.anachron.check.txn.Transactions;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.histories.KnownOrder;
 import dev.anachron.histories.ReadHistory;
-import dev.anachron.histories.ReadTransactions;
+import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.histories.TransactionRecords;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;

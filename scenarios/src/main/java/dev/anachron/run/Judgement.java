@@ -1,6 +1,6 @@
 package dev.anachron.run;
 
-import dev.anachron.search.Promises;
+import dev.anachron.run.bounded.Promises;
 
 import dev.anachron.base.Digits;
 import dev.anachron.check.Checker;
@@ -74,7 +74,7 @@ public final class Judgement {
     /** The names of all measures, computed once, since this takes as long as many measures do. */
     private final List<Measured> names;
 
-    Judgement(List<Checker> checkers, List<Measure> measures) {
+    public Judgement(List<Checker> checkers, List<Measure> measures) {
         this(unused -> checkers, measures);
     }
 
@@ -189,7 +189,7 @@ public final class Judgement {
                 .anyMatch(finding -> finding.verdict().status() == Verdict.Status.UNKNOWN);
     }
 
-    Judged judge(Simulated simulated) {
+    public Judged judge(Simulated simulated) {
         return judge(simulated, CheckerRunner::judge);
     }
 

@@ -8,7 +8,7 @@ import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationJudge;
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.histories.KnownOrder;
-import dev.anachron.histories.ReadTransactions;
+import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.histories.Workload;
 import dev.anachron.report.Judged.Finding;
 import java.util.ArrayList;

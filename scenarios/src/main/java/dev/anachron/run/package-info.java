@@ -1,4 +1,4 @@
-/** The work of the commands: run, judge, compose, verify, replay. */
+/** One run of a scenario: simulate it, judge it, and write its result. */
 @NullMarked
 package dev.anachron.run;
 

@@ -1,4 +1,4 @@
-/** Reads text files in all forms in which programs and users save them. */
+/** Reads text files in any encoding, and names places and likely spellings in them. */
 @NullMarked
 package dev.anachron.text;
 

@@ -1,4 +1,5 @@
 package dev.anachron.browser;
+import dev.anachron.run.Embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,11 +23,11 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.result.SiteFolder;
-import dev.anachron.run.course.Courses;
-import dev.anachron.run.course.Site;
-import dev.anachron.run.course.SiteMap;
-import dev.anachron.run.manual.Manual;
-import dev.anachron.run.manual.ManualSources;
+import dev.anachron.teach.course.Courses;
+import dev.anachron.teach.course.Site;
+import dev.anachron.teach.course.SiteMap;
+import dev.anachron.teach.manual.Manual;
+import dev.anachron.teach.manual.ManualSources;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Told;
 import java.nio.file.Files;

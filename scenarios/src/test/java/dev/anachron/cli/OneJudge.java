@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.check.txn.Transactions;
-import dev.anachron.histories.HistoryFile;
+import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.IllFormedHistoryException;
-import dev.anachron.histories.ReadTransactions;
-import dev.anachron.histories.StoredTransactions;
-import dev.anachron.histories.TransactionFile;
+import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.histories.file.StoredTransactions;
+import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.run.HistoryJudgement;
@@ -26,7 +26,7 @@ public final class OneJudge {
     private OneJudge() {}
 
     /** All variants of a result folder; each file alone has to lead to the verdicts of the run. */
-    static void agrees(Path result)
+    public static void agrees(Path result)
             throws IOException, IllFormedHistoryException, DamagedResultException {
         agrees(result, true);
     }

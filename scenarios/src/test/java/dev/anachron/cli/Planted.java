@@ -31,8 +31,8 @@ import java.util.stream.IntStream;
  * A protocol with a mistake: what it does hangs on the order of a hash table. Each node starts with
  * the first of many voters, whichever that is.
  */
-record Planted(Mistake mistake) implements Protocol {
-    enum Mistake {
+public record Planted(Mistake mistake) implements Protocol {
+    public enum Mistake {
         /** None: it takes the first of a list. */
         NONE,
         /** The order of a map whose keys are told apart by where they lie: new in every run. */
@@ -61,7 +61,7 @@ record Planted(Mistake mistake) implements Protocol {
     }
 
     /** A scenario whose nodes make that mistake. */
-    static Loaded scenario(Mistake mistake) throws InvalidScenarioException {
+    public static Loaded scenario(Mistake mistake) throws InvalidScenarioException {
         Source source = new Source("planted.yaml", SCENARIO.formatted(mistake));
         Loaded loaded = ScenarioLoader.load(source, Overrides.NONE);
         return new Loaded(

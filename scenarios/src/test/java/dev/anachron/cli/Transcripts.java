@@ -1,4 +1,5 @@
 package dev.anachron.cli;
+import dev.anachron.run.Version;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

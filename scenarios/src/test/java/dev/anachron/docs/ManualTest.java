@@ -3,8 +3,8 @@ package dev.anachron.docs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.run.manual.Manual;
-import dev.anachron.run.manual.ManualSources;
+import dev.anachron.teach.manual.Manual;
+import dev.anachron.teach.manual.ManualSources;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

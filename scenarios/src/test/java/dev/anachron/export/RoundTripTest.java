@@ -6,7 +6,7 @@ import dev.anachron.base.Value;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.histories.Format;
-import dev.anachron.histories.HistoryFile;
+import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.IllFormedHistoryException;
 import dev.anachron.histories.ReadHistory;
 import dev.anachron.history.History;

@@ -2,10 +2,10 @@ package dev.anachron.generated;
 
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Lattice;
-import dev.anachron.histories.HistoryFile;
+import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.IllFormedHistoryException;
-import dev.anachron.histories.ReadTransactions;
-import dev.anachron.histories.TransactionFile;
+import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.HistoryJudgement;
 import dev.anachron.run.TransactionJudgement;

@@ -1,4 +1,5 @@
 package dev.anachron.histories;
+import dev.anachron.histories.file.HistoryFile;
 
 import dev.anachron.ProblemTable;
 import dev.anachron.load.Problem;

@@ -1,4 +1,7 @@
 package dev.anachron.histories;
+import dev.anachron.histories.file.TransactionFile;
+import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.histories.file.HistoryFile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,6 @@
 package dev.anachron.histories;
+import dev.anachron.histories.file.JepsenFolder;
+import dev.anachron.histories.file.HistoryFile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

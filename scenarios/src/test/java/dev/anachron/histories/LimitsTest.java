@@ -1,4 +1,8 @@
 package dev.anachron.histories;
+import dev.anachron.histories.format.PlumeHistory;
+import dev.anachron.histories.format.JsonHistory;
+import dev.anachron.histories.event.Findings;
+import dev.anachron.histories.edn.EdnReader;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,4 +1,5 @@
 package dev.anachron.histories;
+import dev.anachron.histories.file.HistoryFile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

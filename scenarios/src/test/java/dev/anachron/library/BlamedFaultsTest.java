@@ -10,7 +10,7 @@ import dev.anachron.report.Blame;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
-import dev.anachron.run.cause.Blaming;
+import dev.anachron.run.blame.Blaming;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;

@@ -6,7 +6,7 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
 import dev.anachron.library.Library;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;

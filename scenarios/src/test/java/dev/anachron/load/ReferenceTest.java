@@ -17,7 +17,7 @@ import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.section.LatencyReader;
 import dev.anachron.load.section.Limit;
 import dev.anachron.load.section.NetworkReader;
-import dev.anachron.load.section.ScenarioReader;
+import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.section.ScriptReader;
 import dev.anachron.load.systems.SystemProfile;
 import java.io.IOException;

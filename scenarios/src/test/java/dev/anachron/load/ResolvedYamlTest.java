@@ -2,7 +2,7 @@ package dev.anachron.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;

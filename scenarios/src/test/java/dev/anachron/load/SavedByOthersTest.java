@@ -1,4 +1,5 @@
 package dev.anachron.load;
+import dev.anachron.text.SavedText;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

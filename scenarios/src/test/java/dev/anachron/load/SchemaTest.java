@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anachron.generated.Document;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.library.Library;
-import dev.anachron.load.section.ScenarioSchema;
+import dev.anachron.load.document.ScenarioSchema;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -8,7 +8,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.systems.SystemIsolation;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;

@@ -7,7 +7,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;

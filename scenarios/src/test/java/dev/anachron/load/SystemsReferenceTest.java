@@ -6,7 +6,7 @@ import dev.anachron.docs.Generated;
 import dev.anachron.load.section.Consistency;
 import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;

@@ -10,7 +10,7 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
 import dev.anachron.load.section.Consistency;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;

@@ -10,7 +10,7 @@ import dev.anachron.load.section.MessageTypes;
 import dev.anachron.load.section.NetworkReader;
 import dev.anachron.load.section.ScriptReader;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.spi.Protocol;
 
 import java.util.LinkedHashMap;

@@ -12,7 +12,7 @@ import dev.anachron.fault.Cue;
 import dev.anachron.history.Outcome;
 import dev.anachron.load.Draft;
 import dev.anachron.load.variant.VariantContent;
-import dev.anachron.run.cause.Specimen;
+import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;

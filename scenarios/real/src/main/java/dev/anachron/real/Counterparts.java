@@ -5,7 +5,7 @@ import dev.anachron.client.Guarantee;
 import dev.anachron.fault.Cue;
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Mapping;

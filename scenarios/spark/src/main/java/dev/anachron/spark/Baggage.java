@@ -1,6 +1,6 @@
 package dev.anachron.spark;
 
-import dev.anachron.run.sweep.Tasks;
+import dev.anachron.search.parallel.Tasks;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 

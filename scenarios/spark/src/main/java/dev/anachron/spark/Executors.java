@@ -1,7 +1,7 @@
 package dev.anachron.spark;
 
-import dev.anachron.run.sweep.Engine.Crew;
-import dev.anachron.run.sweep.EngineException;
+import dev.anachron.search.parallel.Engine.Crew;
+import dev.anachron.search.parallel.EngineException;
 import java.util.List;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;

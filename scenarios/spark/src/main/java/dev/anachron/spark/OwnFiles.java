@@ -1,8 +1,8 @@
 package dev.anachron.spark;
 
-import dev.anachron.library.OwnProtocols;
-import dev.anachron.library.UnusableProtocolException;
-import dev.anachron.run.sweep.EngineException;
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.plugin.UnusableProtocolException;
+import dev.anachron.search.parallel.EngineException;
 import java.io.File;
 import java.io.IOException;
 import java.io.Serializable;

@@ -1,8 +1,8 @@
 package dev.anachron.spark;
 
-import dev.anachron.run.sweep.Engine;
-import dev.anachron.run.sweep.EngineException;
-import dev.anachron.run.sweep.Tasks;
+import dev.anachron.search.parallel.Engine;
+import dev.anachron.search.parallel.EngineException;
+import dev.anachron.search.parallel.Tasks;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;

@@ -1,12 +1,12 @@
 package dev.anachron.load.course;
 
 import dev.anachron.load.yaml.SourceFiles;
-import dev.anachron.run.sweep.Task;
+import dev.anachron.search.sweep.Task;
 
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.SavedText;
+import dev.anachron.text.SavedText;
 import dev.anachron.load.Source;
-import dev.anachron.load.UnreadableFileException;
+import dev.anachron.text.UnreadableFileException;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Problems;

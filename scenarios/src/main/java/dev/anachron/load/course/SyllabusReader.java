@@ -10,7 +10,7 @@ import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.ExpectReader;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Fields.Word;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;

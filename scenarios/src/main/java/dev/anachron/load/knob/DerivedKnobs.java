@@ -4,7 +4,7 @@ import dev.anachron.load.Draft;
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;

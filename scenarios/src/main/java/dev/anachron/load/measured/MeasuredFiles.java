@@ -2,10 +2,10 @@ package dev.anachron.load.measured;
 
 import dev.anachron.load.yaml.SourceFiles;
 
-import dev.anachron.load.SavedText;
+import dev.anachron.text.SavedText;
 import dev.anachron.load.Source;
-import dev.anachron.load.UnreadableFileException;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.UnreadableFileException;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;

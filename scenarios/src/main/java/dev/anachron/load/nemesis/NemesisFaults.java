@@ -57,7 +57,7 @@ public final class NemesisFaults {
     public record Strike(
             long atNanos, long untilNanos, NemesisKind kind, List<String> victims, Tree argument) {
         /** The fault as an item of {@code faults}. */
-        Tree tree() {
+        public Tree tree() {
             String length = untilNanos == SimTime.NEVER ? null : SimTime.span(untilNanos - atNanos);
             return NemesisKind.TREES.map(
                     "at", SimTime.span(atNanos), "for", length, kind.name(), argument);
@@ -95,7 +95,7 @@ public final class NemesisFaults {
      * The nodes that are healed if the others stay broken: a majority of each shard, and the
      * routers.
      */
-    static List<String> core(Shards shards, RandomStream random) {
+    public static List<String> core(Shards shards, RandomStream random) {
         RandomStream own = random.child("core");
         Stream<String> majorities = shards.all().stream()
                 .flatMap(shard -> core(shard, shards.divided() ? own.child(shard.name()) : own));

@@ -4,7 +4,7 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Span;
 import dev.anachron.load.yaml.Text;
@@ -65,7 +65,7 @@ public record NemesisKind(
                     scope -> TREES.map("on", scope.victims(), "times", scope.drawn("times"))));
 
     /** The unit of a dial. */
-    enum Unit {
+    public enum Unit {
         DURATION,
         SHARE,
         TIMES;
@@ -83,7 +83,7 @@ public record NemesisKind(
             return Quantities.span(text, Unit::units, "share");
         }
 
-        String text(long value) {
+        public String text(long value) {
             return switch (this) {
                 case DURATION -> SimTime.span(readable(value));
                 case SHARE -> Shares.percent(value / SHARE_UNITS);

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Collects the {@code note:} of steps, faults and moments. */
-final class CaptionsReader {
+public final class CaptionsReader {
     static final String KEY = "note";
     private static final int LONGEST = 300;
 
@@ -24,7 +24,7 @@ final class CaptionsReader {
     }
 
     /** Returns all notes in order of time. */
-    List<Caption> captions() {
+    public List<Caption> captions() {
         return captions.stream()
                 .sorted(Comparator.comparingLong(Caption::atNanos))
                 .toList();

@@ -52,7 +52,7 @@ public final class ClientsReader {
             ReadPolicies.STICKY_AFTER_WRITE.name(),
             "How long after a write the client reads from the leader."));
 
-    static final List<Key> DECLARED = List.of(
+    public static final List<Key> DECLARED = List.of(
             new Key("name", "Its name. Nodes and clients share one set of names. Required."),
             new Key(
                     "count",
@@ -146,7 +146,7 @@ public final class ClientsReader {
     private final SortedMap<String, List<String>> groups = new TreeMap<>();
     private final boolean complete;
 
-    ClientsReader(@Nullable Tree tree, List<String> nodes, Problems problems) {
+    public ClientsReader(@Nullable Tree tree, List<String> nodes, Problems problems) {
         this.problems = problems;
         Set<String> taken = new LinkedHashSet<>(nodes);
         List<Tree> items = Fields.itemsOnly(tree, "'clients'", problems);
@@ -207,16 +207,16 @@ public final class ClientsReader {
     }
 
     /** The members of each group. */
-    SortedMap<String, List<String>> groups() {
+    public SortedMap<String, List<String>> groups() {
         return Collections.unmodifiableSortedMap(groups);
     }
 
-    List<String> names() {
+    public List<String> names() {
         return List.copyOf(names);
     }
 
     /** Whether every client has a name that could be read. */
-    boolean complete() {
+    public boolean complete() {
         return complete;
     }
 
@@ -225,7 +225,7 @@ public final class ClientsReader {
      *
      * @param cluster the cluster that they use; null if it cannot be read
      */
-    List<ClientPlan> read(
+    public List<ClientPlan> read(
             Parties parties, List<WorkloadKind> workloads, @Nullable Cluster cluster) {
         List<ClientPlan> plans = new ArrayList<>();
         int turn = 0;

@@ -11,7 +11,7 @@ import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Names;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
@@ -59,7 +59,7 @@ public final class ClusterReader {
                     "The greatest error that the wall clock claims to have, as in TrueTime. The"
                             + " actual error may be greater."));
 
-    static final List<Key> DECLARED = List.of(
+    public static final List<Key> DECLARED = List.of(
             new Key(
                     "protocol",
                     Defined.PROTOCOL,
@@ -251,8 +251,7 @@ public final class ClusterReader {
     }
 
     /** The cluster; null if its protocol cannot be read. */
-    @Nullable
-    Cluster read(Parties parties, Moments moments, List<Protocol> protocols) {
+    public @Nullable Cluster read(Parties parties, Moments moments, List<Protocol> protocols) {
         Map<NodeId, ClockError> clocks = clocks(parties, moments);
         Protocol protocol = protocol(protocols, parties.shards());
         MessageTypes types = protocol == null

@@ -7,7 +7,7 @@ import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Names;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code expect:}. */
 public final class ExpectReader {
-    static final List<String> VERDICTS = List.of("holds", "violated");
+    public static final List<String> VERDICTS = List.of("holds", "violated");
 
     private static final Pattern COMPARISON = Pattern.compile("(<=|>=|==|<|>|=)\\s*(.*)");
 

@@ -10,7 +10,7 @@ import dev.anachron.fault.process.Upgrade;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
@@ -98,7 +98,7 @@ public final class FaultsReader {
 
     private final CaptionsReader captions;
 
-    FaultsReader(
+    public FaultsReader(
             Problems problems,
             Parties parties,
             Moments moments,
@@ -115,7 +115,7 @@ public final class FaultsReader {
         this.targets = new TargetsReader(problems, parties, false);
     }
 
-    List<PlannedFault> read(@Nullable Tree tree, List<FaultKind> kinds) {
+    public List<PlannedFault> read(@Nullable Tree tree, List<FaultKind> kinds) {
         List<String> keys = keys(kinds);
         List<PlannedFault> faults = new ArrayList<>();
         for (Tree item : Fields.itemsOnly(tree, "'faults'", problems)) {
@@ -135,7 +135,7 @@ public final class FaultsReader {
     }
 
     /** The form of a fault, for the schema. */
-    static Syntax syntax(List<FaultKind> kinds) {
+    public static Syntax syntax(List<FaultKind> kinds) {
         return Syntax.keys(
                 COMMON,
                 kinds.stream()

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 public final class FinalReadsReader {
     public static final String KEY = "final-reads";
 
-    static final List<Key> DECLARED = List.of(
+    public static final List<Key> DECLARED = List.of(
             new Key("heal", "The moment at which workloads stop and all faults end."),
             new Key("wait", "The time from then until the reads."));
 
     private FinalReadsReader() {}
 
-    static FinalReads read(@Nullable Tree tree, long durationNanos, Problems problems) {
+    public static FinalReads read(@Nullable Tree tree, long durationNanos, Problems problems) {
         Fields fields = tree == null
                 ? null
                 : Fields.of(tree, "'" + KEY + "'", Key.names(DECLARED), problems);

@@ -42,7 +42,7 @@ public final class LatencyReader {
             new Key("share", "The probability of this part, for example 95%."),
             new Key("latency", Defined.LATENCY, "The latency of this part."));
 
-    static final List<Key> DECLARED = List.of(
+    public static final List<Key> DECLARED = List.of(
             new Key("constant", Defined.LATENCY, "Always the same duration."),
             new Key("uniform", "A range, for example 1ms..3ms."),
             new Key("exponential", Syntax.keys(EXPONENTIAL), "An exponential distribution."),

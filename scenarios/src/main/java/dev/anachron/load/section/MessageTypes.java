@@ -1,8 +1,8 @@
 package dev.anachron.load.section;
 
 import dev.anachron.client.Client;
-import dev.anachron.load.Nearest;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.spi.Protocol;
@@ -36,7 +36,7 @@ public final class MessageTypes {
         this.timers = timers;
     }
 
-    static MessageTypes of(Protocol protocol, Problems problems) {
+    public static MessageTypes of(Protocol protocol, Problems problems) {
         return new MessageTypes(
                 problems,
                 both(ofNodes(protocol), OF_CLIENTS),
@@ -74,7 +74,7 @@ public final class MessageTypes {
                 : Stream.of(type.getSimpleName());
     }
 
-    static MessageTypes unknown(Problems problems) {
+    public static MessageTypes unknown(Problems problems) {
         return new MessageTypes(problems, List.of(), List.of());
     }
 

@@ -13,7 +13,7 @@ import java.math.BigInteger;
  * @param durationNanos the run's duration; {@code SimTime.NEVER} if it could not be read
  * @param healNanos the moment from which nothing may happen but the final reads
  */
-record Moments(long durationNanos, long healNanos) {
+public record Moments(long durationNanos, long healNanos) {
     private static final BigInteger PPB = BigInteger.valueOf(SimTime.SECOND);
 
     /** Whether a clock with this error stays within the range of times until the end of the run. */

@@ -39,7 +39,7 @@ public final class NetworkReader {
             new Key("queue", "How much may wait for the bandwidth. Default: 64KB."),
             TYPES);
 
-    static final List<Key> DECLARED = List.of(
+    public static final List<Key> DECLARED = List.of(
             new Key(
                     "latency",
                     Defined.LATENCY,
@@ -95,13 +95,13 @@ public final class NetworkReader {
                 problems, parties, fields == null ? null : fields.find("regions"));
     }
 
-    static NetworkReader of(@Nullable Tree tree, Parties parties, Problems problems) {
+    public static NetworkReader of(@Nullable Tree tree, Parties parties, Problems problems) {
         Fields fields = Fields.ofOptional(tree, "'network'", KEYS, problems);
         return new NetworkReader(problems, parties, fields);
     }
 
     /** The parties in each region. They are needed before the rest of the section is read. */
-    SortedMap<String, List<String>> regions() {
+    public SortedMap<String, List<String>> regions() {
         return regions.read();
     }
 
@@ -110,7 +110,7 @@ public final class NetworkReader {
      *
      * @param inOrder whether links keep the order of messages by default
      */
-    Links read(MessageTypes messageTypes, boolean inOrder) {
+    public Links read(MessageTypes messageTypes, boolean inOrder) {
         if (fields == null) {
             return new Links(new Topology(STANDARD, Map.of(), inOrder), 0);
         }

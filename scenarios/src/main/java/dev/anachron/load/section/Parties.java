@@ -27,7 +27,7 @@ public record Parties(
         SortedMap<String, List<String>> regions,
         Shards shards) {
     /** The same parties with their regions. */
-    Parties in(SortedMap<String, List<String>> places) {
+    public Parties in(SortedMap<String, List<String>> places) {
         return new Parties(nodes, clients, groups, certain, places, shards);
     }
 

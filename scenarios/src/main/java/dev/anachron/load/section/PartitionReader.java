@@ -2,7 +2,7 @@ package dev.anachron.load.section;
 
 import dev.anachron.fault.FaultKind.Arguments;
 import dev.anachron.fault.partition.Shaped;
-import dev.anachron.load.Nearest;
+import dev.anachron.text.Nearest;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Problems;

@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
  * Reads {@code published:}: numbers from the literature with their source, by the names of
  * measures.
  */
-final class PublishedReader {
-    static final String SOURCE = "source";
+public final class PublishedReader {
+    public static final String SOURCE = "source";
 
     private final Problems problems;
     private final List<Measure> measures;
 
-    PublishedReader(Problems problems, List<Measure> measures) {
+    public PublishedReader(Problems problems, List<Measure> measures) {
         this.problems = problems;
         this.measures = measures;
     }
 
-    List<Published> read(@Nullable Tree tree) {
+    public List<Published> read(@Nullable Tree tree) {
         List<Published> published = new ArrayList<>();
         List<String> keys = Stream.concat(Stream.of(SOURCE), measures.stream().map(Measure::name))
                 .toList();

@@ -5,7 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.load.measured.RoundTrips;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Names;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;

@@ -8,7 +8,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Value;
 import dev.anachron.client.ClientSettings;
-import dev.anachron.load.Nearest;
+import dev.anachron.text.Nearest;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
@@ -89,7 +89,7 @@ public final class ScriptReader {
 
     private static final List<String> COMMANDS = Key.names(OPERATIONS);
     private static final String ASKS = "asks";
-    static final List<Key> DECLARED = Stream.of(
+    public static final List<Key> DECLARED = Stream.of(
                     List.of(
                             new Key("at", "The moment of the step, for example 1s."),
                             new Key("client", "The client that sends the operation.")),
@@ -117,7 +117,7 @@ public final class ScriptReader {
      *
      * @param cluster the cluster that the clients use; null if it cannot be read
      */
-    ScriptReader(
+    public ScriptReader(
             Problems problems,
             Parties parties,
             Moments moments,
@@ -131,7 +131,7 @@ public final class ScriptReader {
         this.statements = new StatementReader(problems);
     }
 
-    List<ScriptStep> read(@Nullable Tree tree, List<ClientPlan> clients) {
+    public List<ScriptStep> read(@Nullable Tree tree, List<ClientPlan> clients) {
         List<ScriptStep> steps = new ArrayList<>();
         for (Tree item : Fields.itemsOnly(tree, "'script'", problems)) {
             if (item instanceof Tree.Scalar scalar && "none".equals(scalar.text())) {

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the settings of a protocol, a workload or a fault, and adds defaults. */
-final class SettingsReader {
+public final class SettingsReader {
     private static final long NUMBER_AT_MOST = 1_000_000;
 
     private final List<Setting> settings;
@@ -53,7 +53,7 @@ final class SettingsReader {
     }
 
     /** The settings as keys of the schema. */
-    static List<Key> keys(List<Setting> settings) {
+    public static List<Key> keys(List<Setting> settings) {
         return settings.stream()
                 .map(one -> new Key(
                         one.name(),
@@ -235,7 +235,7 @@ final class SettingsReader {
     }
 
     /** Reads one of the two words of YAML 1.2, true and false. */
-    static boolean flag(String text) throws Malformed {
+    public static boolean flag(String text) throws Malformed {
         return Names.oneOf(List.of("true", "false")).read(text).equals("true");
     }
 }

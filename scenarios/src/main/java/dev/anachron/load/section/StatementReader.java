@@ -2,7 +2,7 @@ package dev.anachron.load.section;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Statement;
-import dev.anachron.load.Nearest;
+import dev.anachron.text.Nearest;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Names;

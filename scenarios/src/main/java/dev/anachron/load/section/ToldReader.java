@@ -3,11 +3,11 @@ package dev.anachron.load.section;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Measure;
-import dev.anachron.load.Nearest;
+import dev.anachron.text.Nearest;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
@@ -123,7 +123,7 @@ public final class ToldReader {
     }
 
     /** The form of a question, for the schema. */
-    static Syntax questionSyntax() {
+    public static Syntax questionSyntax() {
         return Syntax.keys(QUESTION);
     }
 

@@ -5,7 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.process.RollingRestart;
 import dev.anachron.fault.process.Upgrade;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;

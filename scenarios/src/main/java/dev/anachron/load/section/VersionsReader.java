@@ -3,7 +3,7 @@ package dev.anachron.load.section;
 import dev.anachron.base.NodeId;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Syntax.Defined;
@@ -20,7 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code cluster.versions}: other versions of the nodes' software. What a version leaves out is as in the cluster. */
-final class VersionsReader {
+public final class VersionsReader {
     static final List<Key> DECLARED = List.of(
             new Key(
                     "protocol",
@@ -100,7 +100,7 @@ final class VersionsReader {
     }
 
     /** Reports a problem that only a version has. Earlier releases did not look for these. */
-    static void report(String version, Place place, String text, Problems problems) {
+    public static void report(String version, Place place, String text, Problems problems) {
         problems.addUnlessLenient(place, "in the version '" + version + "', " + text);
     }
 

@@ -1,7 +1,7 @@
 package dev.anachron.load.section;
 
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.spi.Settings;

@@ -1,9 +1,9 @@
 package dev.anachron.load.systems;
 
-import dev.anachron.load.Nearest;
+import dev.anachron.text.Nearest;
 import dev.anachron.load.section.Consistency;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;

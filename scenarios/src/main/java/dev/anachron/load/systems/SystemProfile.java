@@ -1,7 +1,7 @@
 package dev.anachron.load.systems;
 
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -72,8 +72,7 @@ public record SystemProfile(String name, Mapping tree) {
     }
 
     /** The profile of an earlier release, if that had another protocol; otherwise null. */
-    @Nullable
-    public SystemProfile earlier() {
+    public @Nullable SystemProfile earlier() {
         Mapping earlier = part("earlier");
         return earlier.entries().isEmpty() ? null : new SystemProfile(name, earlier);
     }
@@ -120,8 +119,7 @@ public record SystemProfile(String name, Mapping tree) {
     }
 
     /** The meaning of a level for reads or writes; null if the system does not have it. */
-    @Nullable
-    public Tree level(String level, String kind) {
+    public @Nullable Tree level(String level, String kind) {
         return part("levels").value(level) instanceof Mapping line ? line.value(kind) : null;
     }
 

@@ -1,7 +1,7 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.load.section.ScenarioReader;
-import dev.anachron.load.section.ScenarioReader.Plan;
+import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.document.ScenarioReader.Plan;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;

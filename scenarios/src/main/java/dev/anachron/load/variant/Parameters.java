@@ -1,10 +1,10 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.load.section.ScenarioReader;
+import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Names;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;

@@ -1,6 +1,6 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;

@@ -1,13 +1,12 @@
 package dev.anachron.load.variant;
 
 import dev.anachron.load.Problem;
-import dev.anachron.load.nemesis.ResolvedNemesis;
 import dev.anachron.load.section.Catalogues;
-import dev.anachron.load.section.SetupReader;
+import dev.anachron.load.document.SetupReader;
 import dev.anachron.load.section.UnusedSettings;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.scenario.Caption;

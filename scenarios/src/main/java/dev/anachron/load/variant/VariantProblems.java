@@ -2,8 +2,8 @@ package dev.anachron.load.variant;
 
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Problem;
-import dev.anachron.load.section.ScenarioReader.Plan;
-import dev.anachron.load.yaml.Place;
+import dev.anachron.load.document.ScenarioReader.Plan;
+import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 

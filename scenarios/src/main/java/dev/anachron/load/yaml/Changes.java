@@ -1,6 +1,7 @@
 package dev.anachron.load.yaml;
+import dev.anachron.text.Place;
 
-import dev.anachron.load.Nearest;
+import dev.anachron.text.Nearest;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;

@@ -1,4 +1,5 @@
 package dev.anachron.load.yaml;
+import dev.anachron.text.Place;
 
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
@@ -90,8 +91,7 @@ public final class Fields {
     }
 
     /** The value of a key; null if there is none. */
-    @Nullable
-    public Tree find(String key) {
+    public @Nullable Tree find(String key) {
         return mapping.value(key);
     }
 
@@ -102,8 +102,7 @@ public final class Fields {
     }
 
     /** The value of a key; null if there is none, which is reported. */
-    @Nullable
-    public Tree need(String key, String example) {
+    public @Nullable Tree need(String key, String example) {
         Tree value = find(key);
         if (value == null) {
             missing(

@@ -1,6 +1,6 @@
 package dev.anachron.load.yaml;
 
-import dev.anachron.load.Nearest;
+import dev.anachron.text.Nearest;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,8 @@
 package dev.anachron.load.yaml;
+import dev.anachron.text.Place;
 
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Nearest;
+import dev.anachron.text.Nearest;
 import dev.anachron.load.Problem;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package dev.anachron.load.yaml;
 
 import java.util.List;
-import dev.anachron.load.SavedText;
-import dev.anachron.load.UnreadableFileException;
+import dev.anachron.text.SavedText;
+import dev.anachron.text.UnreadableFileException;
 
 import dev.anachron.load.Source;
 

@@ -1,4 +1,5 @@
 package dev.anachron.load.yaml;
+import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -58,8 +59,7 @@ public sealed interface Tree {
             return "a map";
         }
 
-        @Nullable
-        public Entry find(String key) {
+        public @Nullable Entry find(String key) {
             for (Entry entry : entries) {
                 if (entry.key().equals(key)) {
                     return entry;
@@ -69,8 +69,7 @@ public sealed interface Tree {
         }
 
         /** The value of a key; null if the key is missing or empty. */
-        @Nullable
-        public Tree value(String key) {
+        public @Nullable Tree value(String key) {
             Entry entry = find(key);
             return entry == null || entry.value().isNothing() ? null : entry.value();
         }

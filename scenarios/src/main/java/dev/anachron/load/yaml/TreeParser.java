@@ -1,4 +1,5 @@
 package dev.anachron.load.yaml;
+import dev.anachron.text.Place;
 
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;

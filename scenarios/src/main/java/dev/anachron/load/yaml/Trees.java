@@ -1,4 +1,5 @@
 package dev.anachron.load.yaml;
+import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.List;

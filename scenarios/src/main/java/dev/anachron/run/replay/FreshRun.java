@@ -2,7 +2,7 @@ package dev.anachron.run.replay;
 
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
-import dev.anachron.library.OwnProtocols;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;

@@ -1,6 +1,6 @@
 package dev.anachron.run.replay;
 
-import dev.anachron.library.OwnProtocols;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;

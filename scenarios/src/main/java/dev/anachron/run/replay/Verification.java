@@ -1,7 +1,7 @@
 package dev.anachron.run.replay;
 
 import dev.anachron.engine.Simulation;
-import dev.anachron.library.OwnProtocols;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.load.Loaded;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.DamagedResultException;

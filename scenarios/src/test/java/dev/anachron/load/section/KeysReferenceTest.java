@@ -1,4 +1,5 @@
 package dev.anachron.load.section;
+import dev.anachron.load.document.ScenarioReader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -2,7 +2,7 @@ package dev.anachron.bench;
 
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
-import dev.anachron.run.bench.Loads;
+import dev.anachron.cli.bench.Loads;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Settings;
 

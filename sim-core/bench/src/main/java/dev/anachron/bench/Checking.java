@@ -6,7 +6,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.linearizability.Linearizable;
 import dev.anachron.history.History;
-import dev.anachron.run.bench.Timing;
+import dev.anachron.cli.bench.Timing;
 import dev.anachron.trace.Trace;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static dev.anachron.bench.Launcher.SCENARIO;
 
 import dev.anachron.bench.Launcher.Took;
 import dev.anachron.library.Library;
-import dev.anachron.run.bench.PlainQueue;
-import dev.anachron.run.bench.Timing;
+import dev.anachron.cli.bench.PlainQueue;
+import dev.anachron.cli.bench.Timing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.anachron.bench;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Bare;
 import dev.anachron.engine.Simulation;
-import dev.anachron.run.bench.Loads;
-import dev.anachron.run.bench.Timing;
+import dev.anachron.cli.bench.Loads;
+import dev.anachron.cli.bench.Timing;
 import dev.anachron.scenario.Setup;
 
 import java.io.IOException;

@@ -3,10 +3,10 @@ package dev.anachron.bench;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
-import dev.anachron.run.explore.Bounds;
-import dev.anachron.run.explore.Bounds.Order;
-import dev.anachron.run.explore.Explored;
-import dev.anachron.run.explore.Explorer;
+import dev.anachron.search.explore.Bounds;
+import dev.anachron.search.explore.Bounds.Order;
+import dev.anachron.search.explore.Explored;
+import dev.anachron.search.explore.Explorer;
 
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -1,7 +1,7 @@
 package dev.anachron.bench;
 
 import dev.anachron.engine.OurHold;
-import dev.anachron.run.bench.PlainQueue;
+import dev.anachron.cli.bench.PlainQueue;
 
 /** So many events pending for ever: each takes the earliest place and schedules itself again. */
 public interface HoldModel {

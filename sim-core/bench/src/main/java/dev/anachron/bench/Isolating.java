@@ -1,7 +1,7 @@
 package dev.anachron.bench;
 
 import dev.anachron.bench.TransactionHistories.Size;
-import dev.anachron.run.bench.Timing;
+import dev.anachron.cli.bench.Timing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.anachron.bench;
 
-import dev.anachron.run.bench.Timing;
+import dev.anachron.cli.bench.Timing;
 
 import java.math.BigDecimal;
 import java.math.MathContext;

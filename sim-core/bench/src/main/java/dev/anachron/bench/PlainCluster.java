@@ -7,7 +7,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.network.Topology;
 import dev.anachron.protocol.raft.RaftProtocol;
-import dev.anachron.run.bench.Loads;
+import dev.anachron.cli.bench.Loads;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Durable;
 import dev.anachron.spi.Fact;

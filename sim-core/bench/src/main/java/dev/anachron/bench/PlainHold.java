@@ -1,6 +1,6 @@
 package dev.anachron.bench;
 
-import dev.anachron.run.bench.Delays;
+import dev.anachron.cli.bench.Delays;
 
 /** The hold model as a Java programmer would write it. */
 final class PlainHold implements HoldModel {

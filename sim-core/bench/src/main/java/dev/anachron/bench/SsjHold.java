@@ -1,6 +1,6 @@
 package dev.anachron.bench;
 
-import dev.anachron.run.bench.Delays;
+import dev.anachron.cli.bench.Delays;
 
 import umontreal.ssj.simevents.Event;
 import umontreal.ssj.simevents.Simulator;

@@ -5,7 +5,7 @@ import dev.anachron.base.Description;
 import dev.anachron.base.Digest;
 import dev.anachron.base.Fingerprint;
 import dev.anachron.base.RandomStream;
-import dev.anachron.run.bench.BallGame;
+import dev.anachron.cli.bench.BallGame;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

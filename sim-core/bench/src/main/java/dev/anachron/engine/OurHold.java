@@ -3,7 +3,7 @@ package dev.anachron.engine;
 import dev.anachron.base.Digest;
 import dev.anachron.base.SimTime;
 import dev.anachron.bench.HoldModel;
-import dev.anachron.run.bench.Delays;
+import dev.anachron.cli.bench.Delays;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.anachron.browser.compile;
 
 import dev.anachron.base.PureMath;
-import dev.anachron.library.OwnProtocols;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.TraceStore;
 

@@ -1,0 +1,190 @@
+package dev.anachron.cli.bench;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.ProgressLine;
+import dev.anachron.run.Version;
+
+import dev.anachron.base.Digits;
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.result.MadeBy;
+import dev.anachron.cli.bench.SweepTiming.Scaling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron bench}: measures the speed of the simulation on this machine. */
+@Command(
+        name = "bench",
+        description = {
+            "Measures the speed of three fixed scenarios on this machine, on one thread.",
+            "All times are processor time. Speeds differ from machine to machine; to compare two,"
+                    + " use the ratio to a plain Java PriorityQueue with 100 entries, which is"
+                    + " measured alternately. The trace is the same everywhere."
+        })
+public final class BenchCommand implements Callable<Integer> {
+    private static final int SECONDS = 5;
+    private static final int TURNS = 36;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description = "Processor time for each scenario, ${DEFAULT-VALUE} by default; 0 for a"
+                    + " first impression.")
+    int seconds = SECONDS;
+
+    @Option(
+            names = "--sweep",
+            description = "Measure a sweep instead: the runs of " + SweepTiming.SCENARIO
+                    + " per second, on one thread and on one thread per processor.")
+    boolean sweep;
+
+    @Option(names = "--json", description = "Print a JSON object.")
+    boolean json;
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        if (seconds < 0) {
+            throw new ParameterException(
+                    spec.commandLine(), "--seconds is 0 or more, not " + seconds);
+        }
+        Terminal terminal = Terminal.of(spec.commandLine());
+        if (sweep) {
+            return sweep(terminal);
+        }
+        List<Measured> all = new ArrayList<>();
+        if (!json) {
+            terminal.out().println("Anachron " + Version.text() + " · " + machine());
+        }
+        List<Benchmark> benchmarks = Benchmark.all();
+        ProgressLine progress = new ProgressLine(terminal, benchmarks.size());
+        for (Benchmark benchmark : benchmarks) {
+            progress.starts(all.size(), benchmark.name());
+            Measured measured = new Timing(seconds).measure(benchmark);
+            progress.ended(all.size(), benchmark.name(), measured.run().events() + " events");
+            all.add(measured);
+            if (!json) {
+                progress.erase();
+                print(measured, terminal);
+            }
+        }
+        if (json) {
+            terminal.out().println(Document.of(all));
+        }
+        return Exit.OK;
+    }
+
+    /** Measures a sweep. With the default, each turn takes about 1/20 s per thread. */
+    private int sweep(Terminal terminal) throws Exception {
+        int processors = Runtime.getRuntime().availableProcessors();
+        Scaling scaling = new SweepTiming(TURNS, Math.max(1, seconds)).measure(processors);
+        if (json) {
+            terminal.out().println(Document.of(scaling));
+            return Exit.OK;
+        }
+        terminal.out().println("Anachron " + Version.text() + " · " + machine());
+        terminal.out().println();
+        terminal.out()
+                .println(terminal.bold(SweepTiming.SCENARIO)
+                        + " from many seeds, simulated and judged");
+        terminal.out()
+                .println("  1 thread   " + fixed(scaling.alone()) + " runs a second, "
+                        + fixed(scaling.aloneAtBest()) + " in the quickest turn");
+        terminal.out()
+                .println("  " + scaling.threads() + " threads  " + fixed(scaling.together())
+                        + " runs a second, " + fixed(scaling.togetherAtBest())
+                        + " in the quickest turn; " + fixed(scaling.gain())
+                        + " times as many as one (a plain PriorityQueue on each: "
+                        + fixed(scaling.plainGain()) + " times)");
+        return Exit.OK;
+    }
+
+    private static String machine() {
+        return "Java " + Runtime.version().feature() + " · " + System.getProperty("os.name") + " "
+                + System.getProperty("os.arch") + " · "
+                + Runtime.getRuntime().availableProcessors() + " processors";
+    }
+
+    private static void print(Measured measured, Terminal terminal) {
+        Benchmark benchmark = measured.benchmark();
+        String operations = measured.operations() == 0
+                ? ""
+                : ", " + millions(measured.operationsPerSecond()) + " committed operations";
+        terminal.out().println();
+        terminal.out().println(terminal.bold(benchmark.name()) + " · " + benchmark.what());
+        terminal.out()
+                .println("  a run     " + measured.run().events() + " events, "
+                        + measured.run().messages().sent() + " messages, " + measured.operations()
+                        + " operations");
+        terminal.out().println("  trace     " + measured.run().trace().hash());
+        terminal.out()
+                .println("  a second  "
+                        + terminal.bold(millions(measured.eventsPerSecond()) + " events")
+                        + ", " + millions(measured.messagesPerSecond()) + " messages"
+                        + operations);
+        terminal.out()
+                .println("  that is   " + fixed(measured.plainQueues())
+                        + " times the events of a plain PriorityQueue");
+    }
+
+    private static String millions(double number) {
+        return fixed(number / 1e6) + " million";
+    }
+
+    private static String fixed(double number) {
+        return String.format(Locale.ROOT, number < 10 ? "%.2f" : "%.1f", number);
+    }
+
+    /** A class of its own, so that only {@code --json} loads Jackson. */
+    private static final class Document {
+        static String of(Scaling scaling) {
+            JsonObject document = new JsonObject();
+            MadeBy.put(document, Version.text());
+            document.put("java", Runtime.version().toString());
+            document.put("processors", Runtime.getRuntime().availableProcessors());
+            document.put("scenario", SweepTiming.SCENARIO);
+            document.put("threads", scaling.threads());
+            document.put("runsPerSecondOnOne", Math.round(scaling.alone()));
+            document.put("runsPerSecondOnOneAtBest", Math.round(scaling.aloneAtBest()));
+            document.put("runsPerSecondOnAll", Math.round(scaling.together()));
+            document.put("runsPerSecondOnAllAtBest", Math.round(scaling.togetherAtBest()));
+            document.put("gain", Digits.rounded(scaling.gain(), 3));
+            document.put("plainGain", Digits.rounded(scaling.plainGain(), 3));
+            return document.line();
+        }
+
+        static String of(List<Measured> all) {
+            JsonObject document = new JsonObject();
+            MadeBy.put(document, Version.text());
+            document.put("java", Runtime.version().toString());
+            document.put("os", System.getProperty("os.name"));
+            document.put("arch", System.getProperty("os.arch"));
+            document.put("processors", Runtime.getRuntime().availableProcessors());
+            JsonArray scenarios = document.putArray("scenarios");
+            all.forEach(measured -> fill(scenarios.addObject(), measured));
+            return document.line();
+        }
+
+        private static void fill(JsonObject one, Measured measured) {
+            one.put("name", measured.benchmark().name());
+            one.put("seed", measured.benchmark().seed());
+            one.put("traceHash", measured.run().trace().hash());
+            one.put("events", measured.run().events());
+            one.put("messages", measured.run().messages().sent());
+            one.put("operations", measured.operations());
+            one.put("eventsPerSecond", Math.round(measured.eventsPerSecond()));
+            one.put("messagesPerSecond", Math.round(measured.messagesPerSecond()));
+            one.put("operationsPerSecond", Math.round(measured.operationsPerSecond()));
+            one.put("plainQueues", Digits.rounded(measured.plainQueues(), 3));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The measurements of {@code anachron bench}. */
+@NullMarked
+package dev.anachron.cli.bench;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,420 @@
+package dev.anachron.cli.check;
+import dev.anachron.cli.terminal.Browser;
+import dev.anachron.run.Version;
+import dev.anachron.run.Shell;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Exit;
+
+import dev.anachron.histories.Format;
+import dev.anachron.histories.file.HistoryFile;
+import dev.anachron.histories.IllFormedHistoryException;
+import dev.anachron.histories.file.JepsenFolder;
+import dev.anachron.histories.ObjectType;
+import dev.anachron.histories.ReadHistory;
+import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.histories.file.Rereadable;
+import dev.anachron.histories.file.StoredTransactions;
+import dev.anachron.histories.TimeUnit;
+import dev.anachron.histories.file.TransactionFile;
+import dev.anachron.histories.file.TransactionFile.Single;
+import dev.anachron.histories.Workload;
+import dev.anachron.text.Nearest;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.HistoryFolder;
+import dev.anachron.result.HistoryJson;
+import dev.anachron.result.ResultFiles;
+import dev.anachron.result.StoredResult;
+import dev.anachron.run.FileReport;
+import dev.anachron.run.HistoryJudgement;
+import dev.anachron.run.TransactionJudgement;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron check}: finds the promises that a history keeps. */
+@Command(
+        name = "check",
+        description = "Judges a history by all consistency models that need no other data.")
+public final class CheckCommand implements Callable<Integer> {
+    @Parameters(
+            paramLabel = "HISTORY",
+            description =
+                    "Jepsen's history.edn, history.txt, log or store folder, its events in JSON,"
+                            + " Porcupine's key-value text, Plume's text, Anachron's history.jsonl or result folder; also"
+                            + " compressed by gzip.")
+    Path history;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description =
+                    "Its format: jepsen, porcupine-kv, plume, anachron, or auto (the default), which"
+                            + " looks at the content.")
+    String format = "auto";
+
+    @Option(
+            names = "--model",
+            paramLabel = "MODEL",
+            description =
+                    "The type of its objects: register, cas-register, counter, set, list-append,"
+                            + " kv, lock, queue, unordered-queue, unique-ids; for transactions"
+                            + " list-append, rw-register, bank, monotonic, dirty-reads, g2; or auto (the"
+                            + " default), which looks at the operations.")
+    String model = "auto";
+
+    @Option(
+            names = "--initial",
+            paramLabel = "VALUE",
+            description =
+                    "The initial value of all its objects, in EDN: 0, [1 2], #{1 2}, \"a\"; by"
+                            + " default they are empty, and counters are zero.")
+    @Nullable
+    String initial;
+
+    @Option(
+            names = "--time-unit",
+            paramLabel = "UNIT",
+            description = "The unit of :time in its events: ns (the default), us, ms or s.")
+    @Nullable
+    String timeUnit;
+
+    @Option(
+            names = "--level",
+            paramLabel = "NAME",
+            description = "Judge by this model only, which then decides the exit code; may be"
+                    + " repeated. By default all are shown, and linearizable decides; for sets that"
+                    + " only grow and queues that were emptied, nothing-lost does; for"
+                    + " transactions, strict-serializable.")
+    List<String> levels = List.of();
+
+    @Option(
+            names = "--budget",
+            paramLabel = "N",
+            description =
+                    "The greatest number of steps of a search, after which it is undecided; by default two"
+                            + " million, and 200 million for transactions.")
+    @Nullable
+    Long budget;
+
+    @Option(
+            names = "--variant",
+            paramLabel = "NAME",
+            description = "The variant of a result; by default the first.")
+    @Nullable
+    String variant;
+
+    @Option(names = "--json", description = "Print the verdicts as JSON and nothing else.")
+    boolean json;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Write a report with a picture, charts and numbers into this folder.")
+    @Nullable
+    Path out;
+
+    @Option(
+            names = "--open",
+            description =
+                    "Open the report in the browser; without --out it goes to out/check/<file>.")
+    boolean open;
+
+    @Spec
+    CommandSpec spec;
+
+    /** What was passed over before the history was read. */
+    private final List<String> notes = new ArrayList<>();
+
+    @Override
+    public Integer call() throws Exception {
+        levels = levels.stream().map(LevelNames::ours).toList();
+        levels.forEach(this::level);
+        if (budget != null && budget < 1) {
+            throw new ParameterException(
+                    spec.commandLine(), "--budget " + budget + "; expected 1 or more");
+        }
+        Terminal terminal = Terminal.of(spec.commandLine());
+        Path file = file();
+        HistoryFile.As as = as();
+        if (open && out == null) {
+            out = Path.of("out", "check", name());
+        }
+        if (out != null) {
+            HistoryFolder.check(out, name());
+        }
+        Rereadable content = new Rereadable(file);
+        ReadTransactions transactions = transactions(file, content, as);
+        if (transactions != null) {
+            return judged(transactions, terminal);
+        }
+        ReadHistory read = HistoryFile.read(content, as);
+        levels.forEach(this::ofSingleOperations);
+        FileWords words = new FileWords(read);
+        List<Finding> findings = HistoryJudgement.of(read, levels, budget).stream()
+                .map(words::said)
+                .toList();
+        List<Finding> deciding = HistoryJudgement.deciding(findings, levels);
+        if (json) {
+            terminal.out()
+                    .print(HistoryJson.text(
+                            Version.text(),
+                            history.toString(),
+                            read.format().text(),
+                            read.type().text(),
+                            read.told(),
+                            findings,
+                            notes(read.notes())));
+        } else {
+            new VerdictText(terminal, read).print(notes(read.notes()), findings, deciding);
+        }
+        if (out != null) {
+            report(FileReport.of(read, notes(read.notes()), words::said), findings, deciding, out);
+        }
+        return code(deciding);
+    }
+
+    private String name() {
+        return Objects.toString(history.toAbsolutePath().normalize().getFileName(), "history");
+    }
+
+    private void report(
+            FileReport content, List<Finding> findings, List<Finding> deciding, Path folder)
+            throws CannotWriteException {
+        Terminal terminal = Terminal.of(spec.commandLine());
+        terminal.out().flush();
+        String command = spec.root().commandLine().getParseResult().originalArgs().stream()
+                .map(Shell::quoted)
+                .collect(Collectors.joining(" ", "anachron ", ""));
+        HistoryFolder.write(
+                folder,
+                name(),
+                HistoryFolder.files(
+                        content.with(name(), findings, deciding, Version.text(), command)));
+        Path page = folder.resolve(ResultFiles.PAGE);
+        if (!json) {
+            terminal.out().println();
+            terminal.out().println("Report: " + Terminal.harmless(page.toString()));
+        }
+        if (open) {
+            Browser.open(page, terminal);
+        }
+    }
+
+    /** Checks the name of a level before a long history is read. */
+    private void level(String name) {
+        String stronger = LevelNames.stronger(name);
+        if (stronger != null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--level " + name + " is a level of Elle that is not judged here; it holds if "
+                            + stronger + " does");
+        }
+        if (TransactionJudgement.level(name) == null) {
+            named("level", name, allLevels());
+        }
+    }
+
+    private void ofSingleOperations(String level) {
+        if (!HistoryJudgement.levels().contains(level)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--level " + level + " is a promise about transactions, and " + history
+                            + " has single operations; expected one of "
+                            + String.join(", ", HistoryJudgement.levels()));
+        }
+    }
+
+    private static List<String> allLevels() {
+        return Stream.concat(
+                        HistoryJudgement.levels().stream(), TransactionJudgement.levels().stream())
+                .toList();
+    }
+
+    /**
+     * The history as transactions; null if it has none, or if only promises about single operations
+     * are requested.
+     */
+    private @Nullable ReadTransactions transactions(
+            Path file, Rereadable content, HistoryFile.As as)
+            throws IllFormedHistoryException, DamagedResultException {
+        Single single = levels.isEmpty()
+                ? Single.UNNAMED
+                : levels.stream().noneMatch(HistoryJudgement.levels()::contains)
+                        ? Single.ALL
+                        : Single.NONE;
+        Workload workload = Workload.of(model);
+        if (isOwn() && StoredTransactions.are(file)) {
+            return StoredTransactions.read(file, as);
+        }
+        return workload == null && as.type() != ObjectType.AUTO
+                ? null
+                : TransactionFile.read(content, as, workload, single);
+    }
+
+    private int judged(ReadTransactions read, Terminal terminal) throws CannotWriteException {
+        List<String> possible = TransactionJudgement.levels(read.workload());
+        List<String> asked = new ArrayList<>();
+        for (String name : levels) {
+            String level = TransactionJudgement.level(name);
+            if (level == null || !possible.contains(level)) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--level " + name + " is a promise about "
+                                + (level == null ? "single operations" : "banks") + ", and "
+                                + history + " has " + read.workload().title()
+                                + "; expected one of " + String.join(", ", possible));
+            }
+            asked.add(level);
+        }
+        List<Finding> findings = TransactionJudgement.of(read, asked, budget);
+        List<Finding> deciding = TransactionJudgement.deciding(read.order(), findings, asked);
+        if (json) {
+            terminal.out()
+                    .print(HistoryJson.text(
+                            Version.text(),
+                            history.toString(),
+                            read.format().text(),
+                            read.workload().text(),
+                            read.transactions(),
+                            findings,
+                            notes(read.notes())));
+        } else {
+            new VerdictText(terminal, read).print(notes(read.notes()), findings, deciding);
+        }
+        if (out != null) {
+            report(FileReport.of(read, notes(read.notes())), findings, deciding, out);
+        }
+        return code(deciding);
+    }
+
+    private HistoryFile.As as() {
+        named("format", format, Format.names());
+        if (timeUnit != null && TimeUnit.of(timeUnit) == null) {
+            named("unit of time", timeUnit, TimeUnit.names());
+        }
+        named(
+                "model",
+                model,
+                Stream.concat(ObjectType.names().stream(), Workload.names().stream())
+                        .distinct()
+                        .toList());
+        return new HistoryFile.As(
+                Stream.of(Format.values())
+                        .filter(one -> one.text().equals(format))
+                        .findFirst()
+                        .orElseThrow(),
+                Stream.of(ObjectType.values())
+                        .filter(one -> one.text().equals(model))
+                        .findFirst()
+                        .orElse(ObjectType.AUTO),
+                initial,
+                timeUnit == null ? null : TimeUnit.of(timeUnit));
+    }
+
+    private List<String> notes(List<String> ofFile) {
+        return Stream.concat(notes.stream(), ofFile.stream()).toList();
+    }
+
+    /** Names the variants that the verdict does not cover, unless the user chose one. */
+    private void noteOthers(StoredResult stored) throws DamagedResultException {
+        if (variant != null || stored.variants().size() < 2) {
+            return;
+        }
+        String judged = stored.variant(null).name();
+        List<String> others = stored.variants().stream()
+                .map(StoredResult.Variant::name)
+                .filter(name -> !name.equals(judged))
+                .toList();
+        notes.add("Only variant " + judged + " was judged. Not judged: " + String.join(", ", others)
+                + "; add --variant " + others.get(0)
+                + (others.size() == 1 ? " to judge it." : " or another name to judge one."));
+    }
+
+    private void named(String what, String name, List<String> possible) {
+        if (!possible.contains(name)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "unknown " + what + " '" + name + "'" + Nearest.expectation(name, possible));
+        }
+    }
+
+    /** The file with the history. For a result, it is that of one variant. */
+    private Path file() throws DamagedResultException, IOException, IllFormedHistoryException {
+        Path name = history.getFileName();
+        boolean folder = Files.isDirectory(history);
+        if (!folder && (name == null || !name.toString().equals(JepsenFolder.RESULT))) {
+            if (variant != null) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--variant " + variant + ", but " + history
+                                + " is no result; only a result has variants");
+            }
+            return history;
+        }
+        if (folder && !Files.exists(history.resolve(JepsenFolder.RESULT))) {
+            Path stored = ofJepsen();
+            if (stored != null) {
+                return stored.endsWith(JepsenFolder.RESULT) ? ofResult(stored) : stored;
+            }
+        }
+        Path parent = history.toAbsolutePath().normalize().getParent();
+        if (folder
+                && parent != null
+                && !Files.exists(history.resolve(JepsenFolder.RESULT))
+                && Files.exists(parent.resolve(JepsenFolder.RESULT))) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    history + " is a part of a result; expected the result and --variant " + name);
+        }
+        return ofResult(history);
+    }
+
+    private Path ofResult(Path result) throws DamagedResultException {
+        StoredResult stored = StoredResult.read(result);
+        noteOthers(stored);
+        Path operations = stored.historyFile(stored.variant(variant));
+        return !isOwn() && StoredTransactions.are(operations)
+                ? operations.resolveSibling("history.edn")
+                : operations;
+    }
+
+    /** Whether transactions of a run are judged as the run recorded them, and not in the words of other tools. */
+    private boolean isOwn() {
+        return List.of("auto", Format.ANACHRON.text()).contains(format)
+                && model.equals("auto")
+                && initial == null;
+    }
+
+    /**
+     * The history in a folder of Jepsen; null if this is none. A folder of Anachron also has a
+     * history.edn.
+     */
+    private @Nullable Path ofJepsen() throws IOException, IllFormedHistoryException {
+        return Files.exists(history.resolve("history.jsonl"))
+                ? null
+                : JepsenFolder.historyIn(history);
+    }
+
+    private static int code(List<Finding> deciding) {
+        return switch (HistoryJudgement.worst(deciding)) {
+            case VALID -> Exit.OK;
+            case INVALID -> Exit.NOT_MET;
+            case UNKNOWN -> Exit.UNDECIDED;
+        };
+    }
+}

@@ -1,0 +1,319 @@
+package dev.anachron.cli.check;
+import dev.anachron.cli.terminal.Terminal;
+
+import static dev.anachron.check.register.ReadsOfRegisters.notJudged;
+import static dev.anachron.cli.terminal.Layout.padded;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lattice.Lattice;
+import dev.anachron.check.lattice.LevelMap;
+import dev.anachron.check.lost.NothingLost;
+import dev.anachron.check.register.ReadsOfRegisters;
+import dev.anachron.check.txn.Isolation;
+import dev.anachron.check.txn.Transactions;
+import dev.anachron.histories.Format;
+import dev.anachron.histories.ObjectType;
+import dev.anachron.histories.ReadHistory;
+import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.HistoryJudgement;
+import dev.anachron.run.Judgement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the verdicts on a history. */
+final class VerdictText {
+    private static final int LISTED = 9;
+
+    private final Terminal terminal;
+    private final LevelMap levels;
+    private final String file;
+    private final String contents;
+    private final @Nullable String remark;
+    private final boolean versioned;
+    /** The line of each operation or transaction, by its number; 0 for those that have no line. */
+    private final IntUnaryOperator lines;
+
+    /** For a history of single operations. */
+    VerdictText(Terminal terminal, ReadHistory read) {
+        this.terminal = terminal;
+        this.levels = Lattice.MAP;
+        this.file = read.file();
+        this.contents = read.format().title() + ", "
+                + (read.type() == ObjectType.AUTO ? "" : read.type().text() + ", ")
+                + size(read.told(), read.type());
+        this.remark = read.remark() == null
+                ? null
+                : read.remark() + "; its events are a millisecond apart here.";
+        this.versioned = read.versioned();
+        this.lines = read.lines()::get;
+    }
+
+    /** For a history of transactions. */
+    VerdictText(Terminal terminal, ReadTransactions read) {
+        this.terminal = terminal;
+        this.levels = Isolation.MAP;
+        this.file = read.file();
+        this.contents = read.format().title() + ", " + read.workload().title() + ", "
+                + size(read.transactions());
+        this.remark = read.format() == Format.PLUME
+                ? "It does not say when; only the order of each session is known."
+                : null;
+        this.versioned = false;
+        this.lines = read::line;
+    }
+
+    /**
+     * Prints the verdict, then all findings.
+     *
+     * @param notes sentences about how the history was understood
+     * @param deciding the findings that decide the exit code
+     */
+    void print(List<String> notes, List<Finding> findings, List<Finding> deciding) {
+        line(conclusion(deciding));
+        line(terminal.bold(Terminal.harmless(file)) + ": " + contents);
+        notes.forEach(note -> line(Terminal.harmless(note)));
+        if (remark != null) {
+            line(remark);
+        }
+        if (versioned) {
+            line("Its values have versions; only the values are judged.");
+        }
+        line("");
+        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        findings.forEach(finding -> verdicts.put(finding.checker(), finding.verdict()));
+        map(verdicts);
+        legend(findings);
+        if (mapped(verdicts)) {
+            line("");
+            line("Strongest that held: " + strongest(verdicts) + ".");
+        }
+        findings.stream()
+                .filter(finding -> finding.checker().equals(NothingLost.NAME))
+                .forEach(this::kept);
+        Map<String, List<Finding>> byReason = new LinkedHashMap<>();
+        findings.stream()
+                .filter(finding -> finding.verdict().status() != Status.VALID)
+                .filter(finding -> !notJudged(finding.verdict()))
+                .filter(finding -> !levels.followsFromWeaker(verdicts, finding.checker()))
+                .forEach(finding -> byReason.computeIfAbsent(
+                                reason(finding), unused -> new ArrayList<>())
+                        .add(finding));
+        byReason.values().forEach(this::reasons);
+        consequences(findings, verdicts);
+    }
+
+    private String conclusion(List<Finding> deciding) {
+        Status worst = HistoryJudgement.worst(deciding);
+        List<Finding> named =
+                deciding.stream().filter(finding -> finding.status() == worst).toList();
+        String names = listed(named.stream().map(Finding::checker).toList());
+        boolean one = named.size() == 1;
+        boolean tested = named.stream().anyMatch(finding -> finding.verdict().tested());
+        return switch (worst) {
+            case VALID ->
+                terminal.good("Valid") + ": " + names + (one ? " holds" : " hold")
+                        + (tested ? "." : ", untested.");
+            case INVALID ->
+                terminal.bad("Invalid") + ": " + names + (one ? " is" : " are") + " violated.";
+            case UNKNOWN -> terminal.doubtful("Undecided") + ": " + names + " may hold or not.";
+        };
+    }
+
+    private String strongest(Map<String, Verdict> verdicts) {
+        List<String> strongest =
+                levels.strongest(verdicts, verdict -> verdict.tested() && !notJudged(verdict));
+        if (!strongest.isEmpty()) {
+            return String.join(", ", strongest);
+        }
+        if (verdicts.values().stream().anyMatch(verdict -> verdict.status() == Status.UNKNOWN)) {
+            return "not known";
+        }
+        return verdicts.values().stream().anyMatch(VerdictText::untested)
+                ? "none that was tested"
+                : "none";
+    }
+
+    /**
+     * Prints the promise of a store that only converges, if it was kept. Its reason tells what that
+     * means.
+     */
+    private void kept(Finding finding) {
+        if (finding.verdict().status() == Status.VALID) {
+            reasons(List.of(finding));
+        }
+    }
+
+    /** Whether there are several models, which are printed as a map of their relations. */
+    private boolean mapped(Map<String, Verdict> verdicts) {
+        return verdicts.keySet().stream().filter(levels::has).count() > 1;
+    }
+
+    private void map(Map<String, Verdict> verdicts) {
+        Map<String, String> names = new LinkedHashMap<>();
+        if (mapped(verdicts)) {
+            drawn(verdicts.keySet()).forEach((name, drawn) -> {
+                if (verdicts.containsKey(name)) {
+                    names.put(name, drawn);
+                }
+            });
+        }
+        verdicts.keySet().forEach(name -> names.putIfAbsent(name, name));
+        int width = names.values().stream().mapToInt(String::length).max().orElse(0);
+        names.forEach((name, drawn) ->
+                line("  " + padded(drawn, width) + "  " + word(verdict(verdicts, name))));
+    }
+
+    /**
+     * The models on the map. There are many isolation levels, so only those that were checked are
+     * shown.
+     */
+    private Map<String, String> drawn(Set<String> judged) {
+        return levels == Isolation.MAP ? levels.of(judged).drawn() : levels.drawn();
+    }
+
+    /** Explains terms on the map that are not obvious. */
+    private void legend(List<Finding> findings) {
+        List<Verdict> verdicts = findings.stream().map(Finding::verdict).toList();
+        if (verdicts.stream().anyMatch(VerdictText::untested)) {
+            line("");
+            line(
+                    "untested: kept, but no other answer that was possible would have broken it: no read came");
+            line("after a write, for example. --json says of each model what was missing.");
+        }
+        if (verdicts.stream().anyMatch(ReadsOfRegisters::notJudged)) {
+            line("");
+            line("not judged: a promise about registers, which are only read, written and deleted;"
+                    + " here is none.");
+        }
+    }
+
+    /** Prints the violations that follow from those of weaker models. */
+    private void consequences(List<Finding> findings, Map<String, Verdict> verdicts) {
+        Map<String, List<String>> byCause = new LinkedHashMap<>();
+        findings.stream()
+                .filter(finding -> finding.verdict().status() == Status.INVALID)
+                .map(Finding::checker)
+                .filter(name -> levels.followsFromWeaker(verdicts, name))
+                .forEach(name -> levels.brokenBelow(verdicts, name)
+                        .ifPresent(
+                                cause -> byCause.computeIfAbsent(cause, unused -> new ArrayList<>())
+                                        .add(name)));
+        if (!byCause.isEmpty()) {
+            line("");
+        }
+        byCause.forEach((cause, names) -> line(listed(names) + " "
+                + terminal.bad(Judgement.word(Status.INVALID)) + ", too, since "
+                + (names.size() == 1 ? "it implies " : "each implies ") + cause + "."));
+    }
+
+    /** A list of names, shortened if it is long, since the map shows them all. */
+    private static String listed(List<String> names) {
+        return names.size() <= LISTED
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, 3)) + " and " + (names.size() - 3) + " more";
+    }
+
+    private static boolean untested(Verdict verdict) {
+        return verdict.status() == Status.VALID && !verdict.tested() && !notJudged(verdict);
+    }
+
+    private static String reason(Finding finding) {
+        Verdict verdict = finding.verdict();
+        return Judgement.word(verdict.status()) + ": " + verdict.reason();
+    }
+
+    private static Verdict verdict(Map<String, Verdict> verdicts, String name) {
+        return Objects.requireNonNull(verdicts.get(name));
+    }
+
+    private static String size(History history, ObjectType type) {
+        long clients =
+                history.operations().stream().map(Operation::client).distinct().count();
+        boolean oneObject = // each item and each id is an object of its own here
+                type == ObjectType.UNORDERED_QUEUE || type == ObjectType.UNIQUE_IDS;
+        return counted(history.operations().size(), "operation") + " of "
+                + Digits.grouped(clients) + (clients == 1 ? " process" : " processes")
+                + (oneObject ? "" : " on " + counted(history.keys().size(), "object")) + "; "
+                + Digits.grouped(history.count(Outcome.INFO)) + " of unknown outcome, "
+                + Digits.grouped(history.count(Outcome.FAIL)) + " failed";
+    }
+
+    /** Counts the transactions of the file: those that were added have no line. */
+    private static String size(Transactions transactions) {
+        int[] told = IntStream.range(0, transactions.size())
+                .filter(one -> transactions.line(one) > 0)
+                .toArray();
+        long processes =
+                IntStream.of(told).map(transactions::session).distinct().count();
+        int keys = transactions.keys().size() - 1;
+        return counted(told.length, "transaction") + " of " + Digits.grouped(processes)
+                + (processes == 1 ? " process" : " processes") + " on "
+                + counted(keys, "object") + "; " + count(transactions, told, Outcome.INFO)
+                + " of unknown outcome, " + count(transactions, told, Outcome.FAIL) + " failed";
+    }
+
+    private static String count(Transactions transactions, int[] among, Outcome outcome) {
+        return Digits.grouped(IntStream.of(among)
+                .filter(one -> transactions.outcome(one) == outcome)
+                .count());
+    }
+
+    private static String counted(long count, String what) {
+        return Digits.grouped(count) + " " + what + (count == 1 ? "" : "s");
+    }
+
+    private String word(Verdict verdict) {
+        if (notJudged(verdict)) {
+            return terminal.faint("not judged");
+        }
+        String word = Judgement.word(verdict.status());
+        return switch (verdict.status()) {
+            case VALID -> terminal.good(word) + (verdict.tested() ? "" : ", untested");
+            case INVALID -> terminal.bad(word);
+            case UNKNOWN -> terminal.doubtful(word);
+        };
+    }
+
+    /** Prints each reason once, with all models to which it applies. */
+    private void reasons(List<Finding> alike) {
+        Verdict verdict = alike.get(0).verdict();
+        line("");
+        line(alike.stream().map(Finding::checker).collect(Collectors.joining(", ")) + " "
+                + word(verdict) + ": " + Terminal.harmless(verdict.reason()));
+        verdict.evidence()
+                .forEach(piece ->
+                        line("  " + padded(place(piece), 12) + Terminal.harmless(piece.text())));
+    }
+
+    /**
+     * The line of an operation in the file, since the file may have no times; for other evidence
+     * the time.
+     */
+    private String place(Evidence piece) {
+        if (piece.operation() < 0) {
+            return SimTime.text(piece.atNanos());
+        }
+        int line = lines.applyAsInt(piece.operation());
+        return line > 0 ? "line " + line : levels == Isolation.MAP ? "no line" : "at first";
+    }
+
+    private void line(String text) {
+        terminal.out().println(text);
+    }
+}

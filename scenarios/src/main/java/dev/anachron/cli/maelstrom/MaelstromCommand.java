@@ -1,0 +1,264 @@
+package dev.anachron.cli.maelstrom;
+import dev.anachron.cli.option.SweepArguments;
+import dev.anachron.run.Shell;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Headline;
+
+import dev.anachron.engine.SimulationException;
+import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.plugin.UnusableProtocolException;
+import dev.anachron.load.Draft;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Loaded;
+import dev.anachron.load.Problem;
+import dev.anachron.load.maelstrom.MaelstromScenario;
+import dev.anachron.load.maelstrom.TestOptions;
+import dev.anachron.program.Program;
+import dev.anachron.program.ProgramProtocol;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Rendering;
+import dev.anachron.result.ResultFolder;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.ResultWriter;
+import dev.anachron.run.Runs;
+import dev.anachron.run.blame.StoryCauses;
+import dev.anachron.store.TraceStores;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron maelstrom test}: takes Maelstrom's command line, and runs it as a scenario. */
+@Command(
+        name = "maelstrom",
+        description = "Tests a program as 'maelstrom test' does, in virtual time.")
+public final class MaelstromCommand implements Callable<Integer> {
+    /** Options of Jepsen that concern real machines or its own log. */
+    private static final List<String> WITHOUT_EFFECT = List.of(
+            "--username",
+            "--password",
+            "--ssh-private-key",
+            "--no-ssh",
+            "--strict-host-key-checking",
+            "--leave-db-running",
+            "--logging-json");
+
+    @Parameters(
+            index = "0",
+            paramLabel = "test",
+            description = "The only one of Maelstrom's commands.")
+    String verb;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "ARGUMENT",
+            description = "Arguments for the program; after --, they may begin with a hyphen.")
+    List<String> words = new ArrayList<>();
+
+    @Option(
+            names = "--bin",
+            paramLabel = "FILE",
+            description = "The program, or the folder of its sources in Go.")
+    @Nullable
+    Path bin;
+
+    @Mixin
+    MaelstromArguments arguments;
+
+    @Option(names = "--log-stderr", description = "Print the standard error of nodes.")
+    boolean logStderr;
+
+    @Option(names = "--log-net-send", description = "Print the messages that nodes send.")
+    boolean logSend;
+
+    @Option(names = "--log-net-recv", description = "Print the messages that nodes receive.")
+    boolean logReceive;
+
+    @Option(names = "--seed", paramLabel = "N", description = "The seed of the run; 1 by default.")
+    long seed = 1;
+
+    @Option(
+            names = "--test-count",
+            paramLabel = "N",
+            defaultValue = "1",
+            converter = SweepArguments.CountConverter.class,
+            description = "Try so many seeds, until one is not valid.")
+    Long tests;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Where the result goes; out/maelstrom-<workload>/<seed> by default.")
+    @Nullable
+    Path out;
+
+    @Option(names = "--no-report", description = "Do not write report.html.")
+    boolean noReport;
+
+    @Option(
+            names = {"--username", "--password", "--ssh-private-key"},
+            hidden = true)
+    List<String> logins = new ArrayList<>();
+
+    @Option(
+            names = {
+                "--no-ssh",
+                "--strict-host-key-checking",
+                "--leave-db-running",
+                "--logging-json"
+            },
+            hidden = true)
+    boolean[] switches = new boolean[0];
+
+    @Option(names = "--nodes-file", hidden = true)
+    @SuppressWarnings("DoNotCallSuggester") // picocli calls it
+    void nodesFile(String file) {
+        throw wrong("--nodes-file is not supported; expected --node-count, or the names in " + file
+                + " after --nodes");
+    }
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        if (!verb.equals("test")) {
+            throw wrong("'" + verb + "' is not supported; expected 'anachron maelstrom test'"
+                    + (verb.equals("serve") ? ", whose report.html needs no server" : ""));
+        }
+        TestOptions test = arguments.test();
+        spec.commandLine().getParseResult().expandedArgs().stream()
+                .takeWhile(word -> !word.equals("--"))
+                .map(word -> word.split("=", 2)[0])
+                .filter(WITHOUT_EFFECT::contains)
+                .forEach(option -> note(option + " has no effect in a simulation"));
+        OwnProtocols own = program();
+        try {
+            int exit = Exit.OK;
+            for (long i = 0; i < tests && exit == Exit.OK; i++) {
+                exit = run(load(test, seed + i));
+            }
+            return exit;
+        } finally {
+            own.remarks().forEach(this::note);
+            own.close();
+        }
+    }
+
+    private OwnProtocols program() {
+        if (bin == null || !OwnProtocols.inUse().isEmpty()) {
+            throw wrong("expected the program to test as --bin FILE, and no --with");
+        }
+        Program program = Program.in(bin);
+        if (program == null) {
+            throw wrong("--bin " + bin + ": "
+                    + (Files.exists(bin)
+                            ? "it is no program; expected an executable file, a script such as node.py, or a folder of sources in Go"
+                            : "there is no such file or folder"));
+        }
+        if (program.isStatic()) {
+            note(
+                    "this binary reads the machine's clock, so its timers take real time; a program in Go is much quicker if --bin names the folder of its sources");
+        }
+        try {
+            return OwnProtocols.from(List.of(bin), words);
+        } catch (UnusableProtocolException e) {
+            throw wrong("--bin " + bin + ": " + e.reason());
+        }
+    }
+
+    private Loaded load(TestOptions test, long one) {
+        try {
+            return Draft.of(new MaelstromScenario(test, one).yaml()).load();
+        } catch (InvalidScenarioException e) {
+            throw wrong(e.problems().stream()
+                    .map(Problem::text)
+                    .distinct()
+                    .collect(Collectors.joining("\n")));
+        }
+    }
+
+    private int run(Loaded loaded) throws CannotWriteException, IOException {
+        String name = loaded.scenario().name();
+        Path folder = out != null
+                ? out
+                : Path.of("out", name, Long.toString(loaded.scenario().seed()));
+        ResultFolder.check(folder, name);
+        Headline headline = new Headline(terminal(), true);
+        try (TraceStores stores =
+                new TraceStores(ResultFolder.nearest(folder), TraceStores.room(1))) {
+            Judged judged = Judgement.check(Runs.simulate(
+                            loaded.scenario(), Runs.Simulator.watching(stores, 1), headline))
+                    .get(0);
+            // The causes need further runs, which a valid one can do without.
+            Judged told = judged.met() ? judged : StoryCauses.of(judged);
+            Report report = Runs.compose(loaded.scenario(), List.of(told), Shell.found(folder));
+            MaelstromText text = new MaelstromText(terminal(), told);
+            MaelstromText.printLog(terminal(), told.run().trace().log(), levels());
+            text.print();
+            ResultWriter.write(
+                    report,
+                    loaded,
+                    "",
+                    folder,
+                    noReport ? Rendering.NOTHING : new Rendering(true, List.of(), false, false));
+            return text.conclude(report, folder, !noReport);
+        } catch (SimulationException e) {
+            headline.rests();
+            if (!(e.getCause() instanceof MisbehavedProgramException)) {
+                throw e;
+            }
+            if (loaded.scenario().variants().get(0).setup().cluster().protocol()
+                    instanceof ProgramProtocol program) {
+                MaelstromText.printLog(terminal(), program.lastLines(), levels());
+            }
+            ("Invalid: " + e.getMessage())
+                    .lines()
+                    .map(MaelstromText::printable)
+                    .forEach(terminal().out()::println);
+            return Exit.NOT_MET;
+        }
+    }
+
+    private List<String> levels() {
+        List<String> levels = new ArrayList<>();
+        if (logStderr) {
+            levels.add(ProgramProtocol.STDERR);
+        }
+        if (logSend) {
+            levels.add(ProgramProtocol.SEND);
+        }
+        if (logReceive) {
+            levels.add(ProgramProtocol.RECEIVE);
+        }
+        return levels;
+    }
+
+    private void note(String clause) {
+        terminal().err().println("Note: " + clause + ".");
+        terminal().err().flush();
+    }
+
+    private ParameterException wrong(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    private Terminal terminal() {
+        return Terminal.of(spec.commandLine());
+    }
+}

@@ -1,0 +1,127 @@
+package dev.anachron.cli.maelstrom;
+import dev.anachron.run.Shell;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.run.Transcript;
+import dev.anachron.cli.terminal.Exit;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.measure.StableLatency;
+import dev.anachron.history.History;
+import dev.anachron.history.Outcome;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Report;
+import dev.anachron.run.Judgement;
+import dev.anachron.trace.LogLine;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Prints the figures of a test under Maelstrom's names, and the verdicts on the promises of its workload. */
+final class MaelstromText {
+    private final Terminal terminal;
+    private final Judged judged;
+    private final Layout layout;
+    private final List<Finding> promised;
+
+    MaelstromText(Terminal terminal, Judged judged) {
+        this.terminal = terminal;
+        this.judged = judged;
+        this.layout = Layout.wrapping(terminal);
+        List<String> expected = judged.expectations().stream()
+                .map(met -> met.expectation().subject())
+                .toList();
+        this.promised = judged.findings().stream()
+                .filter(finding -> expected.contains(finding.checker()))
+                .toList();
+    }
+
+    /** A program's line for the terminal. Stack traces are indented with tabs. */
+    static String printable(String line) {
+        return Terminal.harmless(line.replace("\t", "    "));
+    }
+
+    static void printLog(Terminal terminal, List<LogLine> log, List<String> levels) {
+        log.stream()
+                .filter(line -> levels.contains(line.level()))
+                .forEach(line -> terminal.out()
+                        .println(SimTime.text(line.atNanos()) + " " + line.node() + " "
+                                + line.level() + " " + printable(line.text())));
+    }
+
+    void print() {
+        History history = judged.run().history();
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(
+                "operations",
+                Digits.grouped(history.count(Outcome.OK)) + " ok, "
+                        + Digits.grouped(history.count(Outcome.FAIL)) + " failed, "
+                        + Digits.grouped(history.count(Outcome.INFO)) + " unknown"));
+        rows.add(List.of("availability", number("ok-fraction")));
+        rows.add(List.of(
+                "msgs-per-op", number("server-messages-per-operation") + " between servers"));
+        if (!Double.isNaN(judged.measure("stable-latency.max"))) {
+            rows.add(List.of(
+                    "stable-latencies",
+                    StableLatency.ALL.stream()
+                            .map(one -> Digits.text(one.percent() / 100.0, 2) + ": "
+                                    + number(one.name()) + " ms")
+                            .collect(Collectors.joining(", "))));
+        }
+        layout.line("");
+        layout.table(rows);
+        layout.line("");
+        Transcript parts = new Transcript(terminal, layout);
+        if (judged.measure("server-messages-per-operation")
+                > 0) { // otherwise no partition can have an effect
+            parts.remarks(judged).forEach(parts::field);
+        }
+        parts.unmet(judged);
+        for (Finding finding : promised) {
+            layout.line("  ", finding.checker() + ": " + finding.verdict().reason());
+            if (judged.explains(finding)) {
+                parts.story(judged, finding, false);
+            }
+        }
+        judged.unanswered().stream()
+                .limit(1)
+                .forEach(finding -> parts.story(judged, finding, false));
+        terminal.out().flush();
+    }
+
+    /** Prints where the result is, and the answer; returns the exit code. */
+    int conclude(Report report, Path folder, boolean hasPage) {
+        layout.line("");
+        terminal.out().println("Result: " + folder);
+        if (hasPage) {
+            terminal.out().println("Report: " + folder.resolve("report.html"));
+        }
+        Judgement.Outcome outcome = Judgement.outcome(report);
+        if (outcome == Judgement.Outcome.NOT_MET) {
+            String scenario = Shell.quoted(folder.resolve("scenario.yaml").toString());
+            terminal.out()
+                    .println("The smallest such run: "
+                            + Shell.command("anachron shrink " + scenario, List.of(), List.of()));
+            layout.line(terminal.bad("Invalid."));
+            return Exit.NOT_MET;
+        }
+        boolean tested = !judged.run().history().operations().isEmpty()
+                && promised.stream().map(Finding::verdict).allMatch(Verdict::tested);
+        if (outcome == Judgement.Outcome.UNDECIDED || !tested) {
+            layout.line(terminal.doubtful(
+                    tested ? "Undecided." : "Undecided: nothing put the promise to the test."));
+            return Exit.UNDECIDED;
+        }
+        layout.line(terminal.good("Valid."));
+        return Exit.OK;
+    }
+
+    private String number(String measure) {
+        return Judgement.number(judged.measure(measure), "");
+    }
+}

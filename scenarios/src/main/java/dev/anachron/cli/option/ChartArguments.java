@@ -1,0 +1,67 @@
+package dev.anachron.cli.option;
+
+import dev.anachron.text.Nearest;
+import dev.anachron.result.Rendering;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options for pages, and for charts as separate files. */
+public final class ChartArguments {
+    private static final String ALL = "all";
+    private static final String NONE = "none";
+
+    @Option(
+            names = "--charts",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Which charts become files, for example latency,staleness; all (as by"
+                    + " default) or none. The page has all of them in any case.")
+    List<String> charts = new ArrayList<>();
+
+    @Option(names = "--svg", description = "Write the charts and the timelines as SVG, too.")
+    boolean svg;
+
+    @Option(
+            names = "--lesson",
+            description = "The page opens as a lesson: it stops before decisive moments, and asks.")
+    public boolean lesson;
+
+    @Spec(Spec.Target.MIXEE)
+    CommandSpec spec;
+
+    /** Whether any option for chart files was given. */
+    public boolean given() {
+        return svg || !charts.isEmpty();
+    }
+
+    public Rendering rendering() {
+        charts.forEach(this::known);
+        List<String> chosen = charts.isEmpty() || charts.contains(ALL)
+                ? Rendering.names()
+                : charts.stream().filter(name -> !name.equals(NONE)).distinct().toList();
+        return new Rendering(true, chosen, svg, lesson);
+    }
+
+    private void known(String name) {
+        List<String> names = new ArrayList<>(Rendering.names());
+        names.add(ALL);
+        names.add(NONE);
+        if (!names.contains(name)) {
+            throw refused("there is no chart '" + name + "'" + Nearest.expectation(name, names));
+        }
+        if (name.equals(NONE) && charts.size() > 1) {
+            throw refused("--charts none stands alone");
+        }
+        if (name.equals(Rendering.TIMELINE) && charts.size() == 1 && !svg) {
+            throw refused("a timeline is a file as SVG only: add --svg");
+        }
+    }
+
+    private ParameterException refused(String why) {
+        return new ParameterException(spec.commandLine(), why);
+    }
+}

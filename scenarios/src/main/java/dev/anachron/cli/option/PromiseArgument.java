@@ -1,0 +1,76 @@
+package dev.anachron.cli.option;
+import dev.anachron.run.Shell;
+
+import dev.anachron.check.Checker;
+import dev.anachron.check.Measures;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.text.Nearest;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.NoStorms;
+import dev.anachron.run.blame.NothingBrokenException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The option that selects one of the broken promises. */
+public final class PromiseArgument {
+    @Option(
+            names = "--promise",
+            paramLabel = "NAME",
+            converter = PromiseConverter.class,
+            description =
+                    "The broken promise to examine; by default the one that the scenario expects"
+                            + " to break.")
+    @Nullable
+    String promise;
+
+    /** The broken promise of a variant; empty if it kept the selected one. */
+    public Optional<Finding> broken(Judged judged) {
+        return promise == null
+                ? judged.mostTelling()
+                : Stream.concat(judged.findings().stream(), judged.limits().stream())
+                        .filter(finding -> finding.checker().equals(promise))
+                        .filter(finding -> finding.verdict().status() == Status.INVALID)
+                        .findFirst();
+    }
+
+    /** The promise in a few words: the name of a checker, or a number with its limit. */
+    public static String text(Judged judged, Finding finding) {
+        return judged.limits().contains(finding) ? finding.promise() : finding.checker();
+    }
+
+    /** The error for a scenario in which no variant broke the promise. */
+    public NothingBrokenException nothing(ScenarioArguments arguments, long seed) {
+        String what = promise == null ? "no promise is" : promise + " is not";
+        String where = arguments.variants.isEmpty()
+                ? ""
+                : " in " + String.join(" and ", arguments.variants);
+        return new NothingBrokenException(arguments.scenario + " shows no violation from seed "
+                + seed + ": " + what + " violated" + where + "; a seed with one is found by: "
+                + Shell.command(
+                        "anachron sweep " + Shell.quoted(arguments.scenario),
+                        arguments.variants,
+                        arguments.sets));
+    }
+
+    /** Accepts the names of checkers. */
+    static final class PromiseConverter implements ITypeConverter<String> {
+        @Override
+        public String convert(String value) {
+            List<String> names =
+                    NoStorms.withAllCheckers().stream().map(Checker::name).toList();
+            boolean number = Measures.with(Measures.ALL, Stream.of(value)).stream()
+                    .anyMatch(measure -> measure.name().equals(value));
+            if (!number && !names.contains(value)) {
+                throw new TypeConversionException(
+                        "'" + value + "' is no promise" + Nearest.expectation(value, names));
+            }
+            return value;
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.anachron.cli.option;
+import dev.anachron.run.Shell;
+import dev.anachron.run.Version;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Headline;
+
+import dev.anachron.run.Embedded;
+import dev.anachron.library.Library;
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.library.UnknownScenarioException;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Loaded;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.yaml.Tree.Mapping;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options that select a scenario and change it. */
+public final class ScenarioArguments {
+    @Parameters(
+            paramLabel = "SCENARIO",
+            description = "A name from 'anachron list', or a YAML file.")
+    public String scenario;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "Use this seed instead of the scenario's own.")
+    @Nullable
+    Long seed;
+
+    @Option(
+            names = "--variant",
+            paramLabel = "NAME",
+            description = "Run only this variant; may be given more than once.")
+    public List<String> variants = new ArrayList<>();
+
+    @Option(
+            names = "--set",
+            paramLabel = "PATH=VALUE",
+            description = "Change one value by its path in the YAML, for example duration=20s;"
+                    + " may be given more than once; the last one for a path counts.")
+    public List<String> sets = new ArrayList<>();
+
+    private List<String> notices = List.of();
+
+    public Loaded load() throws UnknownScenarioException, InvalidScenarioException {
+        Source source = new Library().find(scenario);
+        Loaded loaded = ScenarioLoader.load(source, overrides());
+        if (OwnProtocols.changeFor(loaded.scenario())) {
+            loaded = ScenarioLoader.load(source, overrides());
+        }
+        notices = loaded.notices();
+        return loaded;
+    }
+
+    /** The variants as they are written, by name. */
+    public Map<String, Mapping> trees() throws UnknownScenarioException, InvalidScenarioException {
+        return ScenarioLoader.trees(new Library().find(scenario), overrides());
+    }
+
+    /** The headline of the scenario that was loaded. */
+    public Headline headline(Terminal terminal, boolean heading) {
+        return new Headline(terminal, heading, sets, notices);
+    }
+
+    private Overrides overrides() {
+        return new Overrides(sets, seed, variants);
+    }
+
+    /**
+     * The data with which the page can run the scenario itself; empty if the scenario needs a
+     * protocol of the user, which no page has.
+     */
+    public String request(long usedSeed) throws UnknownScenarioException, InvalidScenarioException {
+        if (!OwnProtocols.inUse().isEmpty()) {
+            return "";
+        }
+        return Embedded.of(
+                new Library().find(scenario), overrides(), scenario, Version.text(), usedSeed);
+    }
+
+    /** The command that repeats the run, quoted for a shell. */
+    public String command(String verb, long usedSeed, List<String> selected) {
+        String start = "anachron " + verb + " " + Shell.quoted(scenario) + " --seed " + usedSeed;
+        return Shell.command(start, selected, sets);
+    }
+}

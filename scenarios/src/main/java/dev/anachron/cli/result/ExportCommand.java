@@ -1,0 +1,109 @@
+package dev.anachron.cli.result;
+import dev.anachron.cli.terminal.LinesTo;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Headline;
+
+import dev.anachron.engine.Run;
+import dev.anachron.export.Export;
+import dev.anachron.export.Exports;
+import dev.anachron.text.Nearest;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
+import dev.anachron.result.StoredResult;
+import dev.anachron.result.WholeFile;
+import dev.anachron.run.Runs;
+import dev.anachron.run.replay.Rerun;
+import dev.anachron.store.TraceStores;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron export}: converts a result for other tools. */
+@Command(
+        name = "export",
+        description = "Converts a result to the format of another tool. This repeats the run.")
+public final class ExportCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "RESULT", description = "A result folder or its result.json.")
+    Path result;
+
+    @Option(
+            names = "--format",
+            required = true,
+            paramLabel = "FORMAT",
+            description = "csv (spreadsheets), jepsen (Jepsen, Knossos), perfetto (Perfetto,"
+                    + " chrome://tracing), plume (Plume, AWDIT), porcupine (its viewer), shiviz"
+                    + " (ShiViz).")
+    String format;
+
+    @Option(
+            names = "--variant",
+            paramLabel = "NAME",
+            description = "The variant; by default the first.")
+    @Nullable
+    String variant;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description =
+                    "The file, which may exist and is then replaced; standard output by default.")
+    @Nullable
+    Path out;
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        Terminal terminal = Terminal.of(spec.commandLine());
+        Export export = export();
+        StoredResult stored = StoredResult.read(result);
+        WholeFile file = out == null ? null : WholeFile.at(out);
+        try (TraceStores stores = new TraceStores(stored.folder(), TraceStores.IN_MEMORY)) {
+            StoredResult.Variant wanted = stored.variant(variant);
+            Run run = Rerun.of(
+                    stored, wanted, Runs.Simulator.keeping(stores), new Headline(terminal, false));
+            if (!run.trace().hash().equals(wanted.traceHash())) {
+                terminal.err()
+                        .println("anachron: warning: Anachron " + stored.version()
+                                + " made this result, and its run comes out differently now; this"
+                                + " version's run is exported, and 'anachron replay' shows the"
+                                + " difference");
+            }
+            if (file == null) {
+                print(export.of(run), terminal.out());
+            } else {
+                file.write(export.of(run));
+            }
+        }
+        return Exit.OK;
+    }
+
+    private Export export() {
+        List<String> names = Exports.ALL.stream().map(Export::name).toList();
+        return Exports.ALL.stream()
+                .filter(one -> one.name().equals(format))
+                .findFirst()
+                .orElseThrow(() -> new ParameterException(
+                        spec.commandLine(),
+                        "unknown format '" + format + "'" + Nearest.expectation(format, names)));
+    }
+
+    private static void print(Content content, PrintWriter to) throws CannotWriteException {
+        try (LinesTo lines = new LinesTo(to)) {
+            content.writeTo(lines);
+        } catch (IOException e) {
+            throw new CannotWriteException("cannot write to standard output: " + e.getMessage());
+        }
+    }
+}

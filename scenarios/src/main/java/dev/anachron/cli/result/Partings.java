@@ -1,0 +1,43 @@
+package dev.anachron.cli.result;
+import dev.anachron.cli.terminal.Terminal;
+
+import dev.anachron.result.TraceLine;
+import dev.anachron.run.replay.TraceDivergence;
+
+import java.util.List;
+
+/**
+ * Prints the first difference between two traces: their common events once, then the continuation
+ * of each.
+ */
+final class Partings {
+    private final Terminal terminal;
+    private final String first;
+    private final String second;
+
+    /** Prepares the output with the names of both traces. */
+    Partings(Terminal terminal, String first, String second) {
+        this.terminal = terminal;
+        this.first = first;
+        this.second = second;
+    }
+
+    void print(TraceDivergence parting) {
+        int width = Math.max(first.length(), second.length());
+        String shared = " ".repeat(width);
+        parting.common().forEach(line -> line(shared, terminal.faint(line.toString())));
+        lines(first + " ".repeat(width - first.length()), parting.first());
+        lines(second + " ".repeat(width - second.length()), parting.second());
+    }
+
+    private void lines(String who, List<TraceLine> lines) {
+        lines.forEach(line -> line(terminal.bold(who), line.toString()));
+        if (lines.size() < TraceDivergence.AHEAD) {
+            line(terminal.bold(who), "(the trace ends here)");
+        }
+    }
+
+    private void line(String who, String text) {
+        terminal.out().println("    " + who + "  " + text);
+    }
+}

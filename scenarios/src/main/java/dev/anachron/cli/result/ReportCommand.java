@@ -1,0 +1,98 @@
+package dev.anachron.cli.result;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.option.ChartArguments;
+import dev.anachron.cli.terminal.Exit;
+
+import dev.anachron.result.Content;
+import dev.anachron.result.RenderedFiles;
+import dev.anachron.result.ReportJson;
+import dev.anachron.result.ResultFolder;
+import dev.anachron.result.StoredResult;
+import dev.anachron.result.WholeFile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code anachron report}: creates the page and the charts of a stored result again, without a run.
+ */
+@Command(
+        name = "report",
+        description = {
+            "Creates the report of a result again, without a run: in its place, or in another file.",
+            "Deletes charts that are no longer selected.",
+            "For several results it creates one page, with their variants side by side."
+        })
+public final class ReportCommand implements Callable<Integer> {
+    @Parameters(
+            paramLabel = "RESULT",
+            arity = "1..*",
+            description = "Result folders or their result.json.")
+    List<Path> results = new ArrayList<>();
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description =
+                    "Where the page goes, without charts beside it; by default it takes the place"
+                            + " of report.html in the result.")
+    @Nullable
+    Path out;
+
+    @Option(names = "--open", description = "Open the page in the browser.")
+    boolean open;
+
+    @Mixin
+    ChartArguments charts;
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        if (out != null && charts.given()) {
+            throw refused(
+                    "--charts and --svg are for charts in the result; --out writes the page alone");
+        }
+        List<StoredResult> stored = new ArrayList<>();
+        for (Path result : results) {
+            stored.add(StoredResult.read(result));
+        }
+        Path page = stored.size() == 1 ? one(stored.get(0)) : several(stored);
+        SideBySide.present(page, open, Terminal.of(spec.commandLine()));
+        return Exit.OK;
+    }
+
+    private Path one(StoredResult stored) throws Exception {
+        ReportJson.Stored page = ReportJson.stored(stored);
+        if (out == null) {
+            ResultFolder.renew(
+                    stored, RenderedFiles.of(page.page(), page.request(), charts.rendering()));
+            return stored.folder().resolve("report.html");
+        }
+        WholeFile.at(out)
+                .write(Content.of(RenderedFiles.html(page.page(), page.request(), charts.lesson)));
+        return out;
+    }
+
+    private Path several(List<StoredResult> stored) throws Exception {
+        if (out == null) {
+            throw refused("several results make one page; say --out FILE");
+        }
+        new SideBySide(stored).write(WholeFile.at(out), List.of());
+        return out;
+    }
+
+    private ParameterException refused(String why) {
+        return new ParameterException(spec.commandLine(), why);
+    }
+}

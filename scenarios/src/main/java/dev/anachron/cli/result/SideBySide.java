@@ -1,0 +1,86 @@
+package dev.anachron.cli.result;
+import dev.anachron.cli.terminal.Browser;
+import dev.anachron.cli.terminal.Terminal;
+
+import dev.anachron.page.PageView;
+import dev.anachron.page.ReportPage;
+import dev.anachron.page.SideBySideView;
+import dev.anachron.page.SideBySideView.Parting;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.ReportJson;
+import dev.anachron.result.StoredResult;
+import dev.anachron.result.TraceLine;
+import dev.anachron.result.WholeFile;
+import dev.anachron.run.replay.Comparison;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes several stored results as one page. */
+final class SideBySide {
+    private final List<StoredResult> results;
+    private final List<PageView> pages = new ArrayList<>();
+
+    /** Reads all pages, so that errors are found before any other work. */
+    SideBySide(List<StoredResult> results) throws DamagedResultException {
+        this.results = results;
+        for (StoredResult result : results) {
+            pages.add(ReportJson.read(result));
+        }
+    }
+
+    /** Writes the page, with the first differences of the runs if they are known. */
+    void write(WholeFile file, List<Comparison> comparisons) throws CannotWriteException {
+        List<Parting> partings = comparisons.stream().map(this::parting).toList();
+        file.write(Content.of(ReportPage.html(SideBySideView.of(pages, partings))));
+    }
+
+    /** Prints the path of the page, and opens it on request. */
+    static void present(Path file, boolean open, Terminal terminal) {
+        terminal.out().println("Report: " + file);
+        if (open) {
+            Browser.open(file, terminal);
+        }
+    }
+
+    private Parting parting(Comparison comparison) {
+        Optional<dev.anachron.run.replay.TraceDivergence> parting = comparison.parting();
+        return new Parting(
+                name(comparison.first()),
+                name(comparison.second()),
+                comparison.settings(),
+                parting.map(one -> one.atNanos() / 1e9).orElse(Double.NaN),
+                parting.map(one -> told(one, comparison))
+                        .orElse(List.of(
+                                comparison.same()
+                                        ? "They are the same."
+                                        : "Their events read the same.")));
+    }
+
+    private List<String> told(
+            dev.anachron.run.replay.TraceDivergence parting, Comparison comparison) {
+        List<String> told = new ArrayList<>();
+        told.add("They first differ at " + TraceLine.instant(parting.atNanos()) + ", after "
+                + parting.event() + " identical events.");
+        parting.common().forEach(line -> told.add("both: " + line));
+        add(told, name(comparison.first()), parting.first());
+        add(told, name(comparison.second()), parting.second());
+        return told;
+    }
+
+    private static void add(List<String> told, String name, List<TraceLine> lines) {
+        lines.forEach(line -> told.add(name + ": " + line));
+        if (lines.isEmpty()) {
+            told.add(name + ": (the trace ends here)");
+        }
+    }
+
+    private String name(Comparison.Side side) {
+        int number = results.indexOf(side.result());
+        return SideBySideView.name(results.size(), number, side.variant().name());
+    }
+}

@@ -1,0 +1,112 @@
+package dev.anachron.cli.result;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Exit;
+
+import dev.anachron.engine.SimulationException;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Problem;
+import dev.anachron.result.DamagedResultException;
+import dev.anachron.result.JUnitXml;
+import dev.anachron.result.KeptTest;
+import dev.anachron.result.WholeFile;
+import dev.anachron.run.replay.Regression;
+import dev.anachron.run.replay.Regression.Compared;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron test}: repeats all runs that were kept as tests, and compares the results. */
+@Command(
+        name = "test",
+        description = "Runs every test in a folder and its subfolders, and reports every"
+                + " difference.")
+public final class TestCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "DIR", description = "A folder with tests.")
+    Path folder;
+
+    @Option(
+            names = "--junit",
+            paramLabel = "FILE",
+            description = "Write the outcome as JUnit XML, too, for a build server.")
+    @Nullable
+    Path junit;
+
+    @Spec
+    CommandSpec spec;
+
+    /**
+     * The result of a test.
+     *
+     * @param name its path within the folder of all tests
+     * @param version the version of Anachron that wrote the test
+     * @param compared the comparisons by variant; empty if it could not be run
+     * @param broken the reason why it could not be run; empty if it was
+     */
+    record Tried(
+            String name,
+            Path folder,
+            String version,
+            List<Compared> compared,
+            List<String> broken) {
+        boolean same() {
+            return broken.isEmpty() && compared.stream().allMatch(Compared::same);
+        }
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        WholeFile file = junit == null ? null : WholeFile.at(junit);
+        List<Path> tests = KeptTest.in(folder);
+        if (tests.isEmpty()) {
+            throw new DamagedResultException(folder
+                    + ": has no test; 'anachron export-test RESULT --out " + folder
+                    + "/NAME' puts one there");
+        }
+        TestText text = new TestText(Terminal.of(spec.commandLine()));
+        List<Tried> all = new ArrayList<>();
+        for (Path test : tests) {
+            all.add(tried(test));
+            text.print(all.get(all.size() - 1));
+        }
+        text.sum(all);
+        if (file != null) {
+            file.write(JUnitXml.of(folder.toString(), TestText.suites(all)));
+        }
+        return exit(all);
+    }
+
+    /** Runs a test. If this is impossible, the other tests still run. */
+    private Tried tried(Path test) throws IOException {
+        String inside = folder.relativize(test).toString();
+        String name = inside.isEmpty() ? folder.toString() : inside;
+        try {
+            KeptTest kept = KeptTest.read(test);
+            String version = kept.expected().version();
+            return new Tried(name, test, version, Regression.of(kept), List.of());
+        } catch (InvalidScenarioException e) {
+            return broken(
+                    name, test, e.problems().stream().map(Problem::toString).toList());
+        } catch (DamagedResultException | SimulationException e) {
+            return broken(name, test, List.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static Tried broken(String name, Path test, List<String> why) {
+        return new Tried(name, test, "", List.of(), why);
+    }
+
+    private static int exit(List<Tried> all) {
+        if (all.stream().anyMatch(tried -> !tried.broken().isEmpty())) {
+            return Exit.USAGE;
+        }
+        return all.stream().allMatch(Tried::same) ? Exit.OK : Exit.NOT_MET;
+    }
+}

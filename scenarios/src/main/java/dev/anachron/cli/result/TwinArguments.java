@@ -1,0 +1,117 @@
+package dev.anachron.cli.result;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Headline;
+import dev.anachron.run.Version;
+
+import dev.anachron.check.Verdict;
+import dev.anachron.library.Library;
+import dev.anachron.library.UnknownScenarioException;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Loaded;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.replay.Twin;
+import dev.anachron.run.replay.Twin.Effect;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * {@code compare --twin}: shows the effect of a change on a run in which everything else is equal.
+ */
+final class TwinArguments {
+    @Option(
+            names = "--twin",
+            paramLabel = "SCENARIO",
+            description = "Instead of results: run a scenario as written and as --set changes it.")
+    @Nullable
+    String scenario;
+
+    @Option(names = "--seed", paramLabel = "N", description = "With --twin: the seed of both.")
+    @Nullable
+    Long seed;
+
+    @Option(
+            names = "--variant",
+            paramLabel = "NAME",
+            description = "With --twin: the variant; by default the first.")
+    @Nullable
+    String variant;
+
+    @Option(
+            names = "--set",
+            paramLabel = "PATH=VALUE",
+            description = "With --twin: a change; may be given more than once.")
+    List<String> sets = new ArrayList<>();
+
+    /** A message about missing or conflicting options; empty if all is right. */
+    String complaint(boolean results, boolean page) {
+        if (scenario == null) {
+            boolean idle = seed == null && variant == null && sets.isEmpty();
+            return idle ? "" : "--seed, --variant and --set go with --twin SCENARIO";
+        }
+        if (results || page) {
+            return "--twin compares two runs of a scenario, no results: leave out "
+                    + (results ? "the results" : "--out");
+        }
+        return sets.isEmpty() ? "--twin needs a change: say --set PATH=VALUE" : "";
+    }
+
+    /** Runs both and prints the comparison; returns whether they were equal. */
+    boolean compare(Terminal terminal) throws Exception {
+        Loaded written = load(List.of());
+        Loaded changed = load(sets);
+        changed.notices().forEach(terminal.err()::println);
+        Twin twin = Twin.of(written, changed, new Headline(terminal, false));
+        ComparisonText text = new ComparisonText(terminal);
+        String run = written.scenario().name() + " · seed " + written.scenario().seed()
+                + " · Anachron " + Version.number();
+        text.side("A", twin.first().variant().name(), run);
+        text.side("B", twin.second().variant().name(), run + " · " + String.join(", ", sets));
+        text.settings(twin.settings());
+        text.traces(
+                twin.parting(),
+                twin.first().run().trace().hash(),
+                twin.second().run().trace().hash());
+        text.verdicts(verdicts(twin.first(), twin.second()), verdicts(twin.second(), twin.first()));
+        effects(twin.effects(), text);
+        return twin.same();
+    }
+
+    private Loaded load(List<String> changes)
+            throws UnknownScenarioException, InvalidScenarioException {
+        Source source = new Library().find(String.valueOf(scenario));
+        List<String> variants = variant == null ? List.of() : List.of(variant);
+        Loaded loaded = ScenarioLoader.load(source, new Overrides(changes, seed, variants));
+        String first = loaded.scenario().variants().get(0).name();
+        return ScenarioLoader.load(source, new Overrides(changes, seed, List.of(first)));
+    }
+
+    /** The verdicts in words. What the other run broke was tested, since the changes are the only difference. */
+    private static SortedMap<String, String> verdicts(Judged judged, Judged other) {
+        SortedMap<String, String> words = new TreeMap<>();
+        judged.verdicts().forEach((checker, verdict) -> {
+            boolean tested =
+                    verdict.tested() || other.verdict(checker).status() == Verdict.Status.INVALID;
+            words.put(checker, tested ? verdict.status().text() : "untested");
+        });
+        return words;
+    }
+
+    private static void effects(List<Effect> effects, ComparisonText text) {
+        ComparisonText.Table table =
+                text.new Table("measures", effects.stream().map(Effect::measure).toList(), 20);
+        for (Effect effect : effects) {
+            table.row(
+                    effect.measure(),
+                    Judgement.shown(effect.first(), effect.unit()),
+                    Judgement.shown(effect.second(), effect.unit()));
+        }
+    }
+}

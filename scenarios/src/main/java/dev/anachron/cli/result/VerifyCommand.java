@@ -1,0 +1,89 @@
+package dev.anachron.cli.result;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.option.ScenarioArguments;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Headline;
+
+import dev.anachron.load.Loaded;
+import dev.anachron.result.TraceLine;
+import dev.anachron.run.replay.FreshRun;
+import dev.anachron.run.replay.Verification;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron verify}: checks that repeated runs are equal. */
+@Command(
+        name = "verify",
+        description = "Runs a scenario twice here and once in a new Java process, and compares the"
+                + " runs.")
+public final class VerifyCommand implements Callable<Integer> {
+    @Mixin
+    ScenarioArguments arguments;
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        Terminal terminal = Terminal.of(spec.commandLine());
+        return verify(
+                arguments.load(), FreshRun.class, terminal, arguments.headline(terminal, true));
+    }
+
+    /**
+     * Verifies a scenario, prints the result and returns the exit code.
+     *
+     * @param main the main class for the new Java process; see {@link FreshRun#serve}
+     */
+    static int verify(Loaded loaded, Class<?> main, Terminal terminal, Headline headline)
+            throws Exception {
+        List<Verification.Compared> compared = Verification.of(loaded, main, headline);
+        compared.forEach(one -> print(one, terminal));
+        return compared.stream().allMatch(Verification.Compared::same) ? Exit.OK : Exit.NOT_MET;
+    }
+
+    private static void print(Verification.Compared one, Terminal terminal) {
+        if (one.difference().isPresent()) {
+            print(one, one.difference().get(), terminal);
+            return;
+        }
+        terminal.out()
+                .println(one.variant() + ": " + terminal.good("same")
+                        + (Verification.processes() == 1
+                                ? " three times "
+                                : " in " + (Verification.processes() + 1) + " processes ")
+                        + one.hash());
+    }
+
+    private static void print(
+            Verification.Compared one, Verification.Difference difference, Terminal terminal) {
+        terminal.out()
+                .println(one.variant() + ": " + terminal.bad("differs")
+                        + (difference.here() ? " in the same Java" : " in a fresh Java"));
+        terminal.out().println("  first   " + one.hash());
+        terminal.out().println("  second  " + difference.hash());
+        difference
+                .parting()
+                .ifPresentOrElse(
+                        parting -> {
+                            terminal.out()
+                                    .println("  They first differ at "
+                                            + TraceLine.instant(parting.atNanos()) + ", after "
+                                            + parting.event() + " identical events.");
+                            new Partings(terminal, "first", "second").print(parting);
+                        },
+                        () -> terminal.out()
+                                .println("  The events read the same"
+                                        + (difference.draws().isEmpty()
+                                                ? "; what differs is not in their text."
+                                                : ".")));
+        if (!difference.draws().isEmpty()) {
+            terminal.out().println("  Draws from random streams, first → second:");
+            difference.draws().forEach(line -> terminal.out().println("    " + line));
+        }
+    }
+}

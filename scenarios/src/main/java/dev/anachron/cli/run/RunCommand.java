@@ -1,0 +1,318 @@
+package dev.anachron.cli.run;
+import dev.anachron.cli.terminal.Browser;
+import dev.anachron.cli.option.ChartArguments;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.option.ScenarioArguments;
+import dev.anachron.run.Version;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Headline;
+
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.library.UnknownScenarioException;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Loaded;
+import dev.anachron.text.Nearest;
+import dev.anachron.picture.render.Pictures;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Rendering;
+import dev.anachron.result.ResultFolder;
+import dev.anachron.result.ResultJson;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.ResultWriter;
+import dev.anachron.run.Runs;
+import dev.anachron.run.blame.Blaming;
+import dev.anachron.run.blame.Missing;
+import dev.anachron.search.odds.ResampledRuns;
+import dev.anachron.store.TraceStores;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron run}: runs a scenario and writes the result to a folder. */
+@Command(name = "run", description = "Runs a scenario and writes its result folder.")
+public final class RunCommand implements Callable<Integer> {
+    private static final String SIMULATOR = "simulator";
+    private static final String REAL = "real";
+    private static final String NO_FACTS =
+            "Note: the nodes noted no facts, so only what clients saw was judged. Invariants, elections"
+                    + " and\nlosses that no read shows need facts: see 'Facts' in the"
+                    + " guide 'Bring your own node'.";
+
+    @Mixin
+    ScenarioArguments arguments;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Where the result goes; out/<scenario>/<seed> by default.")
+    @Nullable
+    Path out;
+
+    @Option(names = "--json", description = "Print result.json and nothing else.")
+    boolean json;
+
+    @Option(
+            names = "--details",
+            description = "Print the verdicts, expectations, hash and stories of every variant, in"
+                    + " place of the summary.")
+    boolean details;
+
+    @Option(names = "--no-report", description = "Write neither report.html nor charts.")
+    boolean noReport;
+
+    @Option(names = "--open", description = "Open the report in the browser.")
+    boolean open;
+
+    @Option(
+            names = "--blame",
+            description =
+                    "Repeat the run without some of the faults, to find those that a violation"
+                            + " needs.")
+    boolean blame;
+
+    @Option(
+            names = "--blame-messages",
+            description = "As --blame, and also find the lost or late messages that would have"
+                    + " prevented the violation.")
+    boolean blameMessages;
+
+    @Option(
+            names = "--odds",
+            description = "Repeat the run from many moments on with new random choices, to find the"
+                    + " moments that decided a violation.")
+    boolean odds;
+
+    @Option(
+            names = "--on",
+            paramLabel = "WHERE",
+            description =
+                    "simulator (the default), or real: start installed servers of etcd, PostgreSQL or"
+                            + " Redis, and compare them with the simulation in out/<scenario>/real.")
+    String on = SIMULATOR;
+
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            description = "With --on real, the number of real runs of each variant; 1 by default.")
+    @Nullable
+    Long runs;
+
+    @Mixin
+    ChartArguments charts;
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        checkOptions();
+        if (on.equals(REAL)) {
+            prepareToDraw();
+            return new RunOnReal(this).call();
+        }
+        Loaded loaded = arguments.load();
+        ResultFolder.check(folder(loaded), loaded.scenario().name());
+        prepareToDraw();
+        Headline headline = arguments.headline(terminal(), !json);
+        try (TraceStores stores = stores(loaded)) {
+            Report report = Runs.report(
+                    loaded.scenario(),
+                    Runs.Simulator.keeping(stores),
+                    headline,
+                    this::explained,
+                    new Runs.Maker(
+                            Version.text(),
+                            command(loaded, arguments.variants),
+                            command(loaded, List.of()),
+                            OwnProtocols.jars()));
+            return write(report, loaded, headline);
+        }
+    }
+
+    /** Finds out before a long run whether its report can be drawn. */
+    private void prepareToDraw() throws CannotWriteException {
+        if (noReport) {
+            return;
+        }
+        try {
+            Pictures.prepare();
+        } catch (UncheckedIOException e) {
+            throw new CannotWriteException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void checkOptions() {
+        if (!on.equals(SIMULATOR) && !on.equals(REAL)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--on " + on + Nearest.expectation(on, List.of(REAL, SIMULATOR)));
+        }
+        if (runs != null && !on.equals(REAL)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--runs needs --on real; for many simulated runs, use 'anachron sweep'");
+        }
+        if (charts.lesson && noReport) {
+            throw new ParameterException(
+                    spec.commandLine(), "--lesson needs the report that --no-report leaves out");
+        }
+        if (open && noReport) {
+            throw new ParameterException(
+                    spec.commandLine(), "--open needs the report that --no-report leaves out");
+        }
+        if (noReport && charts.given()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--no-report leaves out the charts that --charts or --svg ask for");
+        }
+        rendering();
+    }
+
+    /** Keeps long traces on the disk of the result, which needs the space anyway. */
+    private TraceStores stores(Loaded loaded) throws CannotWriteException {
+        return new TraceStores(ResultFolder.nearest(folder(loaded)), TraceStores.room(1));
+    }
+
+    /** Adds explanations that need further runs, if they are requested. */
+    private Judged explained(Judged judged) {
+        Judged blamed = blame || blameMessages ? Blaming.of(judged) : judged;
+        Judged missed = blameMessages ? Missing.of(blamed) : blamed;
+        return odds ? ResampledRuns.of(missed) : missed;
+    }
+
+    private String command(Loaded loaded, List<String> variants) {
+        return arguments.command("run", loaded.scenario().seed(), variants)
+                + (blameMessages ? " --blame-messages" : blame ? " --blame" : "")
+                + (odds ? " --odds" : "");
+    }
+
+    private int write(Report report, Loaded loaded, Headline headline)
+            throws CannotWriteException, UnknownScenarioException, InvalidScenarioException {
+        Path folder = folder(loaded);
+        String request = noReport ? "" : arguments.request(loaded.scenario().seed());
+        // The results come first: drawing the pictures takes longer than finding them.
+        Optional<ShortTranscript> summary = json ? Optional.empty() : tell(report);
+        headline.works("writing the result");
+        EarlierFiles earlier = EarlierFiles.in(folder);
+        try {
+            if (noReport) {
+                ResultWriter.write(report, loaded, request, folder, Rendering.NOTHING);
+            } else {
+                showAndWrite(report, loaded, request, folder);
+            }
+        } finally {
+            headline.rests();
+            earlier.tellRemoved(terminal().err());
+        }
+        if (json) {
+            terminal().out().print(ResultJson.text(report));
+        } else {
+            terminal().out().println("Result: " + folder);
+        }
+        present(folder.resolve("report.html"));
+        summary.ifPresent(ShortTranscript::printAnswer);
+        return switch (Judgement.outcome(report)) {
+            case MET -> Exit.OK;
+            case NOT_MET -> Exit.NOT_MET;
+            case UNDECIDED -> Exit.UNDECIDED;
+        };
+    }
+
+    /**
+     * Repeats the runs for the states that the page shows, then writes. This needs more memory than the run. Without
+     * enough of it, the run is kept nevertheless.
+     */
+    private void showAndWrite(Report report, Loaded loaded, String request, Path folder)
+            throws CannotWriteException {
+        try {
+            Report shown = Runs.shown(report).withSets(arguments.sets);
+            ResultWriter.write(shown, loaded, request, folder, charts.rendering());
+        } catch (OutOfMemoryError e) {
+            ResultWriter.write(report, loaded, "", folder, Rendering.NOTHING);
+            throw new CannotWriteException("the report needs " + Terminal.tooMuchMemory()
+                    + ". The rest of the result is in " + folder
+                    + ". Give Java more, for example ANACHRON_JAVA_OPTS=-Xmx8g ./anachron …, or leave"
+                    + " the report out with --no-report.");
+        }
+    }
+
+    /** Prints the results. Returns the summary, whose answer is printed last; empty with {@code --details}. */
+    private Optional<ShortTranscript> tell(Report report) {
+        Optional<ShortTranscript> summary = details
+                ? Optional.empty()
+                : Optional.of(new ShortTranscript(terminal(), report.withSets(arguments.sets)));
+        summary.ifPresentOrElse(
+                ShortTranscript::print,
+                () -> new Transcript(terminal(), Layout.unlimited(terminal())).print(report));
+        terminal().out().flush();
+        if (!OwnProtocols.inUse().isEmpty() && notesNothing(report)) {
+            spec.commandLine().getErr().println(NO_FACTS);
+        }
+        return summary;
+    }
+
+    private static boolean notesNothing(Report report) {
+        return report.variants().stream()
+                .allMatch(judged ->
+                        judged.run().trace().events().of(Noted.class).findAny().isEmpty());
+    }
+
+    private Rendering rendering() {
+        return noReport ? Rendering.NOTHING : charts.rendering();
+    }
+
+    private void present(Path page) {
+        if (noReport) {
+            return;
+        }
+        if (!json) {
+            terminal().out().println("Report: " + page);
+        }
+        tellLauncher(page);
+        if (open) {
+            Browser.open(page, terminal());
+        }
+    }
+
+    /**
+     * Tells the launcher the path of the page, so that it can add the engine when that is built.
+     */
+    private static void tellLauncher(Path page) {
+        String note = System.getenv("ANACHRON_NOTE");
+        if (note != null) {
+            try {
+                Files.writeString(Path.of(note), page.toAbsolutePath().toString());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private Path folder(Loaded loaded) {
+        String name = loaded.scenario().name();
+        String seed = Long.toString(loaded.scenario().seed());
+        if (out == null) {
+            return Path.of("out", name, seed);
+        }
+        return out.toString().isEmpty() ? Path.of(".") : out;
+    }
+
+    private Terminal terminal() {
+        return Terminal.of(spec.commandLine());
+    }
+}

@@ -1,0 +1,113 @@
+package dev.anachron.cli.run;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
+
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.page.Reply;
+import dev.anachron.page.ReportSummary;
+import dev.anachron.page.ReportSummary.Story;
+import dev.anachron.page.VariantHeadline;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Report;
+import dev.anachron.report.Steps;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Prints the story of the main variant, all surprises, a row for each variant, and the answer. */
+final class ShortTranscript {
+    private final Terminal terminal;
+    private final Report report;
+    private final ReportSummary summary;
+    private final Layout layout;
+    private final Transcript parts;
+
+    ShortTranscript(Terminal terminal, Report report) {
+        this.terminal = terminal;
+        this.report = report;
+        this.summary = new ReportSummary(report);
+        this.layout = Layout.wrapping(terminal);
+        this.parts = new Transcript(terminal, layout);
+    }
+
+    /** Prints everything except the answer. */
+    void print() {
+        String main = summary.mainVariant().variant().name();
+        report.variants()
+                .forEach(judged -> variant(judged, judged.variant().name().equals(main)));
+        layout.line("");
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(
+                terminal.faint("variant"), terminal.faint("result"), terminal.faint("violated")));
+        report.variants().forEach(judged -> rows.add(row(judged)));
+        layout.table(rows);
+        layout.line("");
+        layout.line(parts.conclusion(report) + " "
+                + terminal.faint("--details shows all verdicts and stories."));
+    }
+
+    void printAnswer() {
+        Reply answer = summary.answer();
+        layout.line("");
+        layout.line(terminal.bold(answer.text().replace('\n', ' ')));
+    }
+
+    /** A variant with an unmet expectation tells all its stories, since any of them may hold the reason. */
+    private void variant(Judged judged, boolean main) {
+        boolean met = judged.met();
+        Optional<Story> story = main && met ? summary.story(judged) : Optional.empty();
+        boolean steps = main && met && story.isEmpty() && !Steps.of(judged).isEmpty();
+        List<Transcript.Field> remarks = parts.remarks(judged);
+        if (met && story.isEmpty() && !steps && remarks.isEmpty()) {
+            return;
+        }
+        layout.line("");
+        layout.line(heading(judged));
+        parts.unmet(judged);
+        remarks.forEach(parts::field);
+        story.ifPresent(one -> parts.story(judged, one));
+        if (steps) {
+            parts.stepByStep(judged);
+        } else if (!met) {
+            parts.reasons(judged);
+        }
+    }
+
+    /** The name of a variant with its story, or else with its changes. */
+    private String heading(Judged judged) {
+        String story = judged.variant().story().strip().replace('\n', ' ');
+        return terminal.bold(judged.variant().name())
+                + (story.isEmpty() ? Transcript.changes(judged) : ": " + story);
+    }
+
+    private List<String> row(Judged judged) {
+        VariantHeadline headline = summary.headline(judged);
+        String result = headline.wrong()
+                ? terminal.bad(headline.text())
+                : headline.good() ? terminal.good(headline.text()) : headline.text();
+        return List.of(terminal.bold(judged.variant().name()), result, violated(judged));
+    }
+
+    /** The main violation and the number of others. Without any, the number of undecided promises. */
+    private String violated(Judged judged) {
+        List<String> broken = names(judged, Status.INVALID);
+        if (broken.isEmpty()) {
+            int open = names(judged, Status.UNKNOWN).size();
+            return open == 0 ? "none" : terminal.doubtful(open + " undecided");
+        }
+        String first = judged.mostTelling()
+                .map(Finding::checker)
+                .filter(broken::contains)
+                .orElse(broken.get(0));
+        return broken.size() == 1 ? first : first + " +" + (broken.size() - 1);
+    }
+
+    private static List<String> names(Judged judged, Status status) {
+        return judged.findings().stream()
+                .filter(finding -> finding.verdict().status() == status)
+                .map(Finding::checker)
+                .toList();
+    }
+}

@@ -1,0 +1,431 @@
+package dev.anachron.cli.run;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lattice.LevelMap;
+import dev.anachron.check.measure.FreshReads;
+import dev.anachron.check.measure.WriteOutage;
+import dev.anachron.check.txn.Isolation;
+import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.history.History;
+import dev.anachron.history.Outcome;
+import dev.anachron.page.ReportSummary.Story;
+import dev.anachron.report.BlameText;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.Judged.Met;
+import dev.anachron.report.Odds;
+import dev.anachron.report.Placement;
+import dev.anachron.report.Report;
+import dev.anachron.report.Sides;
+import dev.anachron.report.Steps;
+import dev.anachron.report.Steps.Told;
+import dev.anachron.run.Judgement;
+import dev.anachron.scenario.Drawn;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Scenario.Published;
+import dev.anachron.sweep.Share;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Prints all results of a run. {@link ShortTranscript} prints some of its parts. */
+public final class Transcript {
+    /** The width of the left column, whose longest text is {@code as expected}. */
+    private static final int WIDTH = 11;
+
+    private final Terminal terminal;
+    private final Layout layout;
+
+    /** A line with a word in the left column. */
+    record Field(String name, String text) {}
+
+    public Transcript(Terminal terminal, Layout layout) {
+        this.terminal = terminal;
+        this.layout = layout;
+    }
+
+    void print(Report report) {
+        for (Judged judged : report.variants()) {
+            line("");
+            variant(judged);
+        }
+        line("");
+        line(conclusion(report));
+    }
+
+    private void variant(Judged judged) {
+        line(terminal.bold(judged.variant().name()) + changes(judged));
+        judged.variant().story().strip().lines().forEach(line -> line("  " + line));
+        drawn(judged.variant().drawn());
+        String placement = Placement.text(judged.run());
+        if (!placement.isEmpty()) {
+            field("shards", placement);
+        }
+        verdicts(judged, Status.INVALID);
+        verdicts(judged, Status.UNKNOWN);
+        verdicts(judged, Status.VALID);
+        if (IsolationChecker.judges(judged.run().history())) {
+            field("cost", cost(judged));
+        }
+        field("stale reads", staleReads(judged.measure("stale-reads")));
+        sides(judged);
+        warnings(judged).forEach(this::field);
+        freshReads(judged);
+        expectations(judged);
+        published(judged);
+        faults(judged).forEach(this::field);
+        field("trace", judged.run().trace().hash());
+        reasons(judged);
+    }
+
+    /** The warnings about a run, and the results of {@code --blame} and {@code --odds}. */
+    public List<Field> remarks(Judged judged) {
+        return Stream.concat(warnings(judged), faults(judged).stream()).toList();
+    }
+
+    private Stream<Field> warnings(Judged judged) {
+        return Stream.concat(
+                littleDone(judged.run().history()).stream(),
+                WriteOutage.longest(judged.dossier())
+                        .map(one -> new Field("read-only", terminal.doubtful(one.text())))
+                        .stream());
+    }
+
+    /** The lines about faults that had no effect, or that a violation needs. */
+    private List<Field> faults(Judged judged) {
+        List<Field> fields = new ArrayList<>();
+        if (!judged.vacuity().isEmpty()) {
+            fields.add(
+                    new Field("vacuous", terminal.doubtful(String.join("; ", judged.vacuity()))));
+        }
+        if (!judged.inVain().isEmpty()) {
+            fields.add(new Field("no effect", terminal.doubtful(judged.inVain())));
+        }
+        if (judged.blame() != null) {
+            fields.add(new Field(
+                    "to blame", judged.blame().promise() + ": " + BlameText.of(judged.blame())));
+        }
+        if (judged.odds().known()) {
+            fields.addAll(odds(judged.odds()));
+        }
+        return fields;
+    }
+
+    private void sides(Judged judged) {
+        Sides.expected(judged)
+                .ifPresent(cut -> cut.sides()
+                        .forEach(side -> field("each side", cut.when() + ": " + side.text())));
+    }
+
+    private static List<Field> odds(Odds odds) {
+        Share first = odds.points().get(0).violated();
+        Field chance = new Field(
+                "chance",
+                odds.promise() + ": of " + first.of()
+                        + " courses that chance could take from the start on, " + first.count()
+                        + " lead to it");
+        Stream<Field> turns = odds.turns().stream()
+                .map(turn -> new Field(
+                        "decided", SimTime.text(turn.before().atNanos()) + " " + turn.text()));
+        return Stream.concat(Stream.of(chance), turns).toList();
+    }
+
+    /**
+     * Prints the reasons for violations, except those that follow from the violation of a weaker
+     * model or are undecided for the same reason.
+     */
+    void reasons(Judged judged) {
+        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        judged.findings().forEach(finding -> verdicts.put(finding.checker(), finding.verdict()));
+        Set<String> open = new LinkedHashSet<>();
+        Map<Verdict, List<Finding>> alike = new LinkedHashMap<>();
+        judged.findings().stream()
+                .filter(finding -> isTold(finding, verdicts, open))
+                .forEach(finding -> alike.computeIfAbsent(
+                                finding.verdict(), unused -> new ArrayList<>())
+                        .add(finding));
+        Finding first = Stream.concat(
+                        alike.values().stream().flatMap(same -> explained(judged, same).stream()),
+                        judged.unanswered().stream())
+                .findFirst()
+                .orElse(null);
+        if (first == null) {
+            stepByStep(judged);
+        }
+        Set<List<Told>> stories = new LinkedHashSet<>();
+        for (List<Finding> same : alike.values()) {
+            reason(same);
+            explained(judged, same)
+                    .filter(finding -> stories.add(story(judged, finding)))
+                    .ifPresent(finding -> story(judged, finding, finding.equals(first)));
+        }
+        for (Finding finding : judged.unanswered()) {
+            Measured measured = judged.measured(finding.checker());
+            line("  why " + finding.checker() + " is "
+                    + Judgement.shown(measured.value(), measured.unit()) + ":");
+            story(judged, finding, finding.equals(first));
+        }
+    }
+
+    /** Of promises that were broken in the same way, the one with a story. */
+    private static Optional<Finding> explained(Judged judged, List<Finding> same) {
+        return same.stream().filter(judged::explains).findFirst();
+    }
+
+    private static boolean isTold(
+            Finding finding, Map<String, Verdict> verdicts, Set<String> open) {
+        Status status = finding.verdict().status();
+        return status == Status.INVALID
+                ? !Isolation.map(verdicts).followsFromWeaker(verdicts, finding.checker())
+                : status == Status.UNKNOWN && open.add(finding.verdict().reason());
+    }
+
+    private void drawn(Drawn drawn) {
+        if (!drawn.isNothing()) {
+            field(
+                    "drawn",
+                    drawn.values().stream()
+                            .map(value -> value.name() + " " + value.text())
+                            .collect(Collectors.joining("; ")));
+        }
+    }
+
+    static String changes(Judged judged) {
+        String changes = String.join("; ", judged.variant().changes());
+        return changes.isEmpty() ? "" : " (" + changes + ")";
+    }
+
+    /** Prints the verdicts, except untested ones and those that follow from others. */
+    private void verdicts(Judged judged, Status status) {
+        LevelMap map = Isolation.map(judged.verdicts());
+        List<String> strongest = map.strongest(judged.verdicts(), Verdict::tested);
+        List<String> all = judged.findings().stream()
+                .filter(finding -> finding.verdict().status() == status)
+                .filter(finding -> finding.verdict().tested())
+                .map(Finding::checker)
+                .filter(name ->
+                        status != Status.VALID || !map.has(name) || strongest.contains(name))
+                .toList();
+        String names = status == Status.INVALID && map == Isolation.USUAL
+                ? weakest(all, judged.verdicts())
+                : String.join(", ", all);
+        if (!names.isEmpty()) {
+            field(Judgement.word(status), coloured(status, names));
+        }
+    }
+
+    /** The weakest broken isolation levels, with the number of others, since there are many. */
+    private static String weakest(List<String> broken, Map<String, Verdict> verdicts) {
+        List<String> levels = broken.stream().filter(Isolation.USUAL::has).toList();
+        List<String> causes = Stream.concat(
+                        broken.stream().filter(name -> !levels.contains(name)), levels.stream())
+                .filter(name -> !Isolation.USUAL.followsFromWeaker(verdicts, name))
+                .toList();
+        int more = broken.size() - causes.size();
+        return String.join(", ", causes)
+                + (more == 0
+                        ? ""
+                        : " and " + more + (more == 1 ? " stronger level" : " stronger levels"));
+    }
+
+    /** A remark if few operations succeeded, since such a run easily keeps every promise. */
+    private Optional<Field> littleDone(History history) {
+        int all = history.operations().size();
+        long done = history.count(Outcome.OK);
+        String few = done == 0 ? "none" : "only " + done;
+        return 5 * done < all
+                ? Optional.of(new Field(
+                        "operations", terminal.doubtful(few + " of " + all + " succeeded")))
+                : Optional.empty();
+    }
+
+    /** Prints the time until writes are visible, if it was measured. */
+    private void freshReads(Judged judged) {
+        if (judged.run().trace().visibility().isEmpty()) {
+            return;
+        }
+        String fresh = judged.variant().setup().probing().freshAtNanos().stream()
+                .map(FreshReads::new)
+                .map(at -> Judgement.shown(judged.measure(at.name()), "%") + " " + at.when() + ", ")
+                .collect(Collectors.joining());
+        field(
+                "fresh reads",
+                fresh + "99.9% after " + Judgement.shown(judged.measure("fresh-after.p999"), "ms"));
+    }
+
+    /** The cost of isolation: the latency of transactions and the number of aborted attempts. */
+    private static String cost(Judged judged) {
+        long aborts = (long) judged.measure("aborts");
+        return Judgement.shown(judged.measure("latency.write.mean"), "ms") + " per transaction, "
+                + Judgement.shown(judged.measure("latency.write.p99"), "ms")
+                + " for the slowest 1%; "
+                + aborts + (aborts == 1 ? " attempt" : " attempts") + " aborted";
+    }
+
+    private static String staleReads(double count) {
+        return Double.isNaN(count) ? Judgement.NOTHING : Long.toString((long) count);
+    }
+
+    /** Prints a reason once, with all promises to which it applies. */
+    private void reason(List<Finding> alike) {
+        Verdict verdict = alike.get(0).verdict();
+        String word = coloured(verdict.status(), Judgement.word(verdict.status()));
+        String names = alike.stream().map(Finding::checker).collect(Collectors.joining(", "));
+        layout.line("  ", names + " " + word + ": " + verdict.reason());
+    }
+
+    /** Prints the steps of a run that has no story. */
+    void stepByStep(Judged judged) {
+        List<Told> steps = Steps.of(judged);
+        if (!steps.isEmpty()) {
+            line("  step by step:");
+            steps(steps);
+        }
+    }
+
+    /** Prints how the finding came about. The first story of a run has the author's notes between its sentences. */
+    public void story(Judged judged, Finding finding, boolean captions) {
+        List<Told> story = story(judged, finding);
+        steps(captions ? Steps.among(story, judged) : story);
+    }
+
+    /** Prints one violation with its story and the author's notes. */
+    void story(Judged judged, Story story) {
+        layout.line(
+                "  ",
+                story.finding().checker() + ": " + story.finding().verdict().reason());
+        steps(Steps.among(told(story.steps()), judged));
+    }
+
+    private static List<Told> story(Judged judged, Finding finding) {
+        return told(judged.story(finding));
+    }
+
+    private static List<Told> told(List<Verdict.Evidence> steps) {
+        return steps.stream()
+                .map(step -> new Told(step.atNanos(), step.operation(), "", step.text()))
+                .toList();
+    }
+
+    private void steps(List<Told> steps) {
+        steps.forEach(
+                step -> layout.line("    " + SimTime.moment(step.atNanos()) + "  ", step.text()));
+    }
+
+    private void expectations(Judged judged) {
+        String met = judged.expectations().stream()
+                .filter(Met::met)
+                .map(one -> asExpected(judged, one) + (judged.idle(one) ? " (vacuously)" : ""))
+                .collect(Collectors.joining(", "));
+        if (!met.isEmpty()) {
+            field("as expected", met);
+        }
+        unmet(judged);
+    }
+
+    public void unmet(Judged judged) {
+        for (Met one : judged.expectations()) {
+            if (!one.met()) {
+                String text = "expected " + one.expectation().text() + ", but " + came(judged, one);
+                field(
+                        Judgement.undecided(judged, one) ? "open" : "not met",
+                        Judgement.undecided(judged, one)
+                                ? terminal.doubtful(text)
+                                : terminal.bad(text));
+            }
+        }
+    }
+
+    /** Prints published measurements beside the results of this run. */
+    private void published(Judged judged) {
+        List<Published> published = judged.variant().published();
+        for (Published one : published) {
+            Measured measured = judged.measured(one.measure());
+            double off = measured.value() / one.value() - 1;
+            String text = one.measure() + " " + Judgement.shown(one.value(), measured.unit())
+                    + ", here " + Judgement.shown(measured.value(), measured.unit());
+            boolean comparable = Double.isFinite(off);
+            field("published", text + (comparable ? " (" + signedPercent(off) + ")" : ""));
+        }
+        published.stream()
+                .map(Published::source)
+                .distinct()
+                .forEach(source -> field("source", source));
+    }
+
+    private static String signedPercent(double share) {
+        return String.format(Locale.ROOT, "%+.1f %%", share * 100);
+    }
+
+    private static String came(Judged judged, Met met) {
+        String subject = met.expectation().subject();
+        if (met.expectation().demand().aboutNumber()) {
+            boolean nothing = Double.isNaN(judged.measure(subject));
+            return (nothing ? "there is " : "it is ") + Judgement.shown(judged, met);
+        }
+        boolean holds = judged.findings().stream()
+                .anyMatch(one ->
+                        one.checker().equals(subject) && one.verdict().status() == Status.VALID);
+        return (holds ? "it " : "it is ") + met.measured();
+    }
+
+    private static String asExpected(Judged judged, Met met) {
+        Expectation expectation = met.expectation();
+        return expectation.demand().aboutNumber()
+                ? expectation.subject() + " " + Judgement.shown(judged, met) + " ("
+                        + expectation.written().demand() + ")"
+                : expectation.subject() + " " + met.measured();
+    }
+
+    String conclusion(Report report) {
+        long all = report.variants().stream()
+                .mapToLong(v -> v.expectations().size())
+                .sum();
+        long met = report.variants().stream()
+                .flatMap(judged -> judged.expectations().stream())
+                .filter(Met::met)
+                .count();
+        if (all == 0) {
+            return "Nothing was expected.";
+        }
+        String count = met + " of " + all + " expectations met";
+        return switch (Judgement.outcome(report)) {
+            case MET -> terminal.good(count) + ".";
+            case NOT_MET -> terminal.bad(count) + ".";
+            case UNDECIDED -> terminal.doubtful(count) + ", the rest undecided.";
+        };
+    }
+
+    private String coloured(Status status, String text) {
+        return switch (status) {
+            case VALID -> terminal.good(text);
+            case INVALID -> terminal.bad(text);
+            case UNKNOWN -> terminal.doubtful(text);
+        };
+    }
+
+    private void field(String name, String text) {
+        layout.line("  " + Layout.padded(name, WIDTH) + "  ", text);
+    }
+
+    public void field(Field field) {
+        field(field.name(), field.text());
+    }
+
+    private void line(String text) {
+        layout.line(text);
+    }
+}

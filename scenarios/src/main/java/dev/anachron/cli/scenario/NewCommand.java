@@ -1,0 +1,191 @@
+package dev.anachron.cli.scenario;
+import dev.anachron.run.Shell;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.run.Version;
+
+import dev.anachron.text.Nearest;
+import dev.anachron.load.document.ScenarioSchema;
+import dev.anachron.page.Installation;
+import dev.anachron.protocol.Protocols;
+import dev.anachron.result.CannotWriteException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron new}: writes a small scenario or protocol as a starting point for one's own. */
+@Command(
+        name = "new",
+        description =
+                "Writes a scenario with a schema for editors, or a Maven project with a protocol, a"
+                        + " scenario and a JUnit test.")
+public final class NewCommand implements Callable<Integer> {
+    private static final String PROTOCOL = "protocol";
+    private static final String SCENARIO = "scenario";
+
+    /** The first line of a new scenario names this file. */
+    private static final String SCHEMA = "anachron.schema.json";
+
+    private static final String TEMPLATE = "Template";
+    private static final String REPOSITORIES = """
+
+              <repositories>
+                <repository>
+                  <id>anachron</id>
+                  <url>@url@</url>
+                  <releases><checksumPolicy>ignore</checksumPolicy></releases>
+                  <snapshots><checksumPolicy>ignore</checksumPolicy></snapshots>
+                </repository>
+              </repositories>
+            """;
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*(-[a-z][a-z0-9]*)*");
+
+    @Parameters(index = "0", paramLabel = "KIND", description = "scenario or protocol.")
+    String kind;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Its name, and that of the new file or folder; by default my-scenario or"
+                    + " my-protocol.")
+    String name = "";
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Where the new file or folder goes; by default the current folder.")
+    Path out = Path.of("");
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws CannotWriteException {
+        List<String> kinds = List.of(SCENARIO, PROTOCOL);
+        if (!kinds.contains(kind)) {
+            throw usage("unknown kind '" + kind + "'" + Nearest.expectation(kind, kinds));
+        }
+        name = name.isEmpty() ? "my-" + kind : name;
+        if (!NAME.matcher(name).matches()) {
+            throw usage("'" + name + "' is no name of a " + kind
+                    + "; expected small letters, digits and" + " dashes, for example my-store");
+        }
+        if (kind.equals(SCENARIO)) {
+            scenario();
+        } else {
+            protocol();
+        }
+        return Exit.OK;
+    }
+
+    /** An older schema is replaced, since it may lack keys of this version. */
+    private void scenario() throws CannotWriteException {
+        Path scenario = out.resolve(name + ".yaml");
+        if (Files.exists(scenario)) {
+            throw new CannotWriteException(
+                    "there is '" + scenario + "' already; expected another name");
+        }
+        try {
+            Files.createDirectories(out.toAbsolutePath());
+            Files.writeString(out.resolve(SCHEMA), ScenarioSchema.text());
+            write("scenario.yaml", scenario);
+        } catch (IOException e) {
+            throw new CannotWriteException("cannot write to '" + out.toAbsolutePath() + "'");
+        }
+        Terminal terminal = Terminal.of(spec.commandLine());
+        terminal.out().println("Wrote " + scenario + ", and " + SCHEMA + " for editors. Run it:");
+        terminal.out().println("  anachron run " + Shell.quoted(scenario.toString()));
+    }
+
+    private void protocol() throws CannotWriteException {
+        if (Protocols.known().stream().anyMatch(other -> other.name().equals(name))) {
+            throw usage("there is a protocol '" + name + "' already; expected another name");
+        }
+        String type = type();
+        Path folder = out.resolve(name);
+        Path scenario = folder.resolve(name + ".yaml");
+        Path source = folder.resolve(type + ".java");
+        try {
+            Files.createDirectory(folder);
+            write("Template.java", source);
+            write("TemplateTest.java", folder.resolve(type + "Test.java"));
+            write("template.yaml", scenario);
+            write(
+                    "CrashTest.java",
+                    Files.createDirectories(folder.resolve("src/test/java"))
+                            .resolve("CrashTest.java"));
+            Files.writeString(
+                    folder.resolve("pom.xml"),
+                    filled("pom.xml")
+                            .replace("@version@", Version.number())
+                            .replace("@repositories@", repositories()));
+        } catch (IOException e) {
+            throw new CannotWriteException(
+                    Files.exists(folder)
+                            ? "there is '" + folder + "' already; expected another name"
+                            : "cannot write to '" + folder.toAbsolutePath() + "'");
+        }
+        Terminal terminal = Terminal.of(spec.commandLine());
+        terminal.out().println("Wrote " + folder + ". Run it:");
+        terminal.out()
+                .println("  anachron run " + Shell.quoted(scenario.toString()) + " --with "
+                        + Shell.quoted(source.toString()));
+        terminal.out()
+                .println(
+                        repositories().isEmpty()
+                                ? "Test it, after 'mvn -q install -DskipTests' in Anachron's sources:"
+                                : "Test it:");
+        terminal.out().println("  mvn test -f " + Shell.quoted(folder.toString()));
+    }
+
+    /** The part of a POM for the Maven repository that a package has; empty without one. */
+    private static String repositories() {
+        Path repository = Installation.beside("repository");
+        return Files.isDirectory(repository)
+                ? REPOSITORIES.replace("@url@", repository.toUri().toString().replace("&", "%26"))
+                : "";
+    }
+
+    private ParameterException usage(String why) {
+        return new ParameterException(spec.commandLine(), why);
+    }
+
+    /**
+     * The name of the class: MyStoreProtocol for my-store. The suffix avoids names that protocols
+     * use for other classes.
+     */
+    private String type() {
+        StringBuilder type = new StringBuilder();
+        for (String word : name.split("-", -1)) {
+            type.append(Character.toUpperCase(word.charAt(0))).append(word, 1, word.length());
+        }
+        return type + "Protocol";
+    }
+
+    private void write(String template, Path to) throws IOException {
+        Files.writeString(to, filled(template));
+    }
+
+    private String filled(String template) throws IOException {
+        try (InputStream text = NewCommand.class.getResourceAsStream("own/" + template + ".txt")) {
+            return new String(
+                            Objects.requireNonNull(text, template).readAllBytes(),
+                            StandardCharsets.UTF_8)
+                    .replace(TEMPLATE, type())
+                    .replace("template", name);
+        }
+    }
+}

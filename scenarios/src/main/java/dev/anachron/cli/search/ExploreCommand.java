@@ -1,0 +1,388 @@
+package dev.anachron.cli.search;
+import dev.anachron.run.Shell;
+import dev.anachron.run.Version;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.option.ScenarioArguments;
+import dev.anachron.cli.terminal.Exit;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Verdict;
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.load.Draft;
+import dev.anachron.load.Loaded;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.result.MadeBy;
+import dev.anachron.result.Rendering;
+import dev.anachron.result.ResultFolder;
+import dev.anachron.search.shrink.Shrink;
+import dev.anachron.search.shrink.Specimen;
+import dev.anachron.search.explore.Bounds;
+import dev.anachron.search.explore.Bounds.Order;
+import dev.anachron.search.explore.Counterexample;
+import dev.anachron.search.explore.Explored;
+import dev.anachron.search.explore.Explorer;
+import dev.anachron.search.explore.Stage;
+import dev.anachron.store.TraceStores;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * {@code anachron explore}: tries every order of messages, timeouts and crashes instead of one run.
+ */
+@Command(
+        name = "explore",
+        description = {
+            "Tries every order of events in a small scenario, to find out whether a promise can"
+                    + " break.",
+            "Messages come in any order or are lost, timers fire at any time, and nodes crash. If"
+                    + " the scenario has a rolling upgrade, it is explored before the upgrade and"
+                    + " after each of its steps, up to the first one at which a promise can break."
+        })
+public final class ExploreCommand implements Callable<Integer> {
+    /**
+     * The possible times between two steps of a counterexample. Shorter ones are used if timers
+     * would fire in between.
+     */
+    private static final List<Long> STEPS_NANOS =
+            List.of(SimTime.MILLI, 100 * SimTime.MICRO, 10 * SimTime.MICRO);
+
+    @Mixin
+    ScenarioArguments arguments;
+
+    @Option(
+            names = "--timeouts",
+            paramLabel = "N",
+            defaultValue = "2",
+            converter = NumberConverter.class,
+            description = "The greatest number of timers that fire in a run; 2 by default.")
+    Integer timeouts;
+
+    @Option(
+            names = "--crashes",
+            paramLabel = "N",
+            defaultValue = "1",
+            converter = NumberConverter.class,
+            description = "The greatest number of crashes in a run; 1 by default.")
+    Integer crashes;
+
+    @Option(
+            names = "--depth",
+            paramLabel = "N",
+            defaultValue = "1000000000",
+            converter = NumberConverter.class,
+            description = "The greatest number of steps in a run; without it there is no limit.")
+    Integer depth;
+
+    @Option(
+            names = "--states",
+            paramLabel = "N",
+            defaultValue = "5000000",
+            converter = NumberConverter.class,
+            description = "Give up after this many states; 5000000 by default.")
+    Integer states;
+
+    @Option(
+            names = "--order",
+            paramLabel = "ORDER",
+            defaultValue = "breadth",
+            converter = OrderConverter.class,
+            description =
+                    "'breadth' (the default) finds the shortest way to a broken promise, 'depth'"
+                            + " follows each way to its end first.")
+    Order order;
+
+    @Option(
+            names = "--after",
+            paramLabel = "TIME",
+            defaultValue = "0ms",
+            converter = TimeConverter.class,
+            description =
+                    "Run the scenario as it is written for this long first, for example 300ms;"
+                            + " without it the nodes have just started, and there are no clients.")
+    Long after;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Where the result goes when a promise breaks;"
+                    + " out/<scenario>-counterexample/<seed> by default.")
+    @Nullable
+    Path out;
+
+    @Option(names = "--no-report", description = "Write neither report.html nor charts.")
+    boolean noReport;
+
+    @Option(names = "--json", description = "Print the result as JSON and nothing else.")
+    boolean json;
+
+    @Spec
+    CommandSpec spec;
+
+    /** The step of a rolling upgrade that was explored last; null if there is none. */
+    private @Nullable Stage stage;
+
+    @Override
+    public Integer call() throws Exception {
+        if (arguments.variants.size() > 1) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "one variant is explored at a time; expected one --variant");
+        }
+        Loaded loaded = arguments.load();
+        Path folder = folder(loaded);
+        ResultFolder.check(folder, name(loaded));
+        if (!json) {
+            arguments.headline(terminal(), true).begins(loaded.scenario());
+        }
+        Explored explored = null;
+        Explored undecided = null;
+        Stage doubtful = null;
+        for (Stage step : stages(loaded)) {
+            if (explored != null && !json) {
+                tell(explored, variant(loaded));
+            }
+            stage = step;
+            explored = explored(step.yaml());
+            if (explored.end() == Explored.End.BROKEN) {
+                break;
+            }
+            if (explored.end() != Explored.End.COMPLETE && undecided == null) {
+                undecided = explored;
+                doubtful = step;
+            }
+        }
+        if (explored == null) {
+            explored = explored(yaml(loaded));
+        }
+        if (json && undecided != null && explored.end() == Explored.End.COMPLETE) {
+            explored = undecided; // the result says no more than its least certain step
+            stage = doubtful;
+        }
+        Counterexample found = explored.counterexample();
+        Specimen specimen = found == null ? null : specimen(found, name(loaded));
+        if (specimen != null) {
+            specimen.write(
+                    folder, noReport ? Rendering.NOTHING : Rendering.USUAL, Shell.found(folder));
+        }
+        if (json) {
+            terminal()
+                    .out()
+                    .println(Json.of(this, loaded, explored, specimen == null ? null : folder));
+        } else {
+            tell(explored, variant(loaded));
+            if (found != null) {
+                tell(found, specimen, folder);
+            }
+        }
+        return switch (explored.end()) {
+            case COMPLETE -> undecided == null ? Exit.OK : Exit.UNDECIDED;
+            case BROKEN -> specimen == null ? Exit.UNDECIDED : Exit.NOT_MET;
+            case DEPTH, STATES -> Exit.UNDECIDED;
+        };
+    }
+
+    /** The steps of a rolling upgrade; empty if there is none, or if the search begins later. */
+    private List<Stage> stages(Loaded loaded) {
+        return after == 0 ? Stage.of(yaml(loaded)) : List.of();
+    }
+
+    private static String yaml(Loaded loaded) {
+        return Objects.requireNonNull(loaded.drawnYamls().get(variant(loaded)));
+    }
+
+    private Explored explored(String yaml) {
+        Bounds bounds = new Bounds(timeouts, crashes, depth, states, order);
+        try (ExploreProgress progress = new ExploreProgress(terminal(), states)) {
+            return Explorer.explore(yaml, after, bounds, progress);
+        }
+    }
+
+    /**
+     * The steps of a counterexample as an ordinary run; null if this run does not break the
+     * promise.
+     */
+    private static @Nullable Specimen specimen(Counterexample found, String name) throws Exception {
+        try (TraceStores stores = TraceStores.temporary()) {
+            for (long stepNanos : STEPS_NANOS) {
+                Draft scenario = found.scenario(stepNanos).withText("name", name);
+                Specimen specimen = Specimen.of(scenario, stores);
+                Finding finding = specimen.finding(found.promise());
+                if (finding.verdict().status() == Verdict.Status.INVALID) {
+                    String story = "Of all that can happen this breaks " + found.promise() + " in "
+                            + found.steps().size() + " steps. "
+                            + Shrink.story(specimen.judged(), finding);
+                    return Specimen.of(scenario.withStory(story), stores);
+                }
+            }
+            return null;
+        }
+    }
+
+    private static String variant(Loaded loaded) {
+        return loaded.scenario().variants().get(0).name();
+    }
+
+    private static String name(Loaded loaded) {
+        return loaded.scenario().name() + "-counterexample";
+    }
+
+    private Path folder(Loaded loaded) {
+        String seed = Long.toString(loaded.scenario().seed());
+        return out == null ? Path.of("out", name(loaded), seed) : out;
+    }
+
+    // Output
+
+    private void tell(Explored explored, String variant) {
+        line("");
+        line(terminal().bold(variant) + ", everything that can happen with at most "
+                + count(timeouts, "timeout") + " and " + count(crashes, "crash")
+                + (after == 0 ? "" : " after " + SimTime.span(after))
+                + (stage == null ? "" : " " + stage.text()) + ":");
+        String met = count(explored.states(), "state") + ", up to "
+                + count(explored.depth(), "step") + " from the first";
+        line(
+                switch (explored.end()) {
+                    case COMPLETE ->
+                        explored.tested()
+                                ? terminal().good("explored to the end")
+                                        + ": no promise is violated in " + met
+                                : "explored to the end: " + met;
+                    case BROKEN ->
+                        Objects.requireNonNull(explored.counterexample()).promise() + " is "
+                                + terminal().bad("violated") + "; found after " + met;
+                    case DEPTH ->
+                        terminal().doubtful("not explored to the end") + ": no promise is violated"
+                                + " in " + met + ", and --depth allows no more steps";
+                    case STATES ->
+                        terminal().doubtful("not explored to the end") + ": no promise is violated"
+                                + " in " + met + ", and --states allows no more states";
+                });
+        if (!explored.tested()) {
+            line(terminal().doubtful("untested")
+                    + ": no promise could break, since nothing was proposed and no node came to lead."
+                    + (after == 0
+                            ? " Begin when clients have asked for something, for example with --after"
+                                    + " 300ms."
+                            : ""));
+        }
+    }
+
+    private void tell(Counterexample found, @Nullable Specimen specimen, Path folder) {
+        List<String> steps = found.steps();
+        for (int i = 0; i < steps.size(); i++) {
+            line(String.format(Locale.ROOT, "%4d  %s", i + 1, steps.get(i)));
+        }
+        if (specimen == null) {
+            line("In a run, where clocks go on, the same steps do not break it.");
+            return;
+        }
+        line(specimen.finding(found.promise()).verdict().reason());
+        line("Result: " + folder);
+        if (!noReport) {
+            line("Report: " + folder.resolve("report.html"));
+        }
+    }
+
+    private static String count(int count, String what) {
+        String many = what.endsWith("h") ? "es" : "s";
+        return count + " " + what + (count == 1 ? "" : many);
+    }
+
+    private void line(String text) {
+        terminal().out().println(text);
+    }
+
+    private Terminal terminal() {
+        return Terminal.of(spec.commandLine());
+    }
+
+    /** A class of its own, so that only {@code --json} loads Jackson. */
+    private static final class Json {
+        static String of(
+                ExploreCommand command, Loaded loaded, Explored explored, @Nullable Path folder) {
+            JsonObject node = new JsonObject();
+            node.put("format", 1);
+            MadeBy.put(node, Version.text());
+            node.put("scenario", loaded.scenario().name());
+            node.put("variant", variant(loaded));
+            node.put("seed", loaded.scenario().seed());
+            node.put("afterMillis", Digits.millis(command.after));
+            node.put("timeouts", command.timeouts);
+            node.put("crashes", command.crashes);
+            Stage stage = command.stage;
+            if (stage != null) {
+                JsonArray upgraded = node.put("version", stage.version()).putArray("upgraded");
+                stage.upgraded().forEach(one -> upgraded.add(one.name()));
+            }
+            node.put("end", explored.end().name().toLowerCase(Locale.ROOT));
+            node.put("states", explored.states());
+            node.put("steps", explored.steps());
+            node.put("depth", explored.depth());
+            node.put("tested", explored.tested());
+            Counterexample found = explored.counterexample();
+            if (found != null) {
+                JsonObject example = node.putObject("counterexample");
+                example.put("promise", found.promise());
+                JsonArray steps = example.putArray("steps");
+                found.steps().forEach(steps::add);
+                example.put("result", folder == null ? null : folder.toString());
+            }
+            return node.pretty().stripTrailing();
+        }
+    }
+
+    // Options
+
+    /** Reads a whole number that is not negative. */
+    static final class NumberConverter implements ITypeConverter<Integer> {
+        @Override
+        public Integer convert(String value) {
+            if (!value.matches("\\d{1,9}|1000000000")) {
+                throw new TypeConversionException(
+                        "'" + value + "' is no number from 0 to 1000000000");
+            }
+            return Integer.valueOf(value);
+        }
+    }
+
+    /** Reads {@code breadth} or {@code depth}. */
+    static final class OrderConverter implements ITypeConverter<Order> {
+        @Override
+        public Order convert(String value) {
+            return switch (value) {
+                case "breadth" -> Order.BREADTH;
+                case "depth" -> Order.DEPTH;
+                default ->
+                    throw new TypeConversionException(
+                            "'" + value + "' is no order; expected breadth or depth");
+            };
+        }
+    }
+
+    /** Reads {@code 300ms}. */
+    static final class TimeConverter implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String value) {
+            try {
+                return Draft.nanos(value);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package dev.anachron.cli.search;
+import dev.anachron.run.Shell;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.option.ScenarioArguments;
+import dev.anachron.cli.option.EngineArguments;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.option.SweepArguments;
+
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.load.Draft;
+import dev.anachron.load.Loaded;
+import dev.anachron.report.SearchOutcome;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Rendering;
+import dev.anachron.result.ResultFolder;
+import dev.anachron.search.shrink.Shrink;
+import dev.anachron.search.shrink.Specimen;
+import dev.anachron.search.hunt.Hunt;
+import dev.anachron.search.hunt.Sighting;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.store.TraceStores;
+import dev.anachron.sweep.Design.Part;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron hunt}: chooses faults, sizes and load until a cluster fails. */
+@Command(
+        name = "hunt",
+        description =
+                "Searches for faults under which a cluster breaks a promise, stalls or throws, and ends with the smallest such scenario.")
+public final class HuntCommand implements Callable<Integer> {
+
+    @Mixin
+    ScenarioArguments arguments;
+
+    @Mixin
+    HuntArguments hunting;
+
+    @Mixin
+    EngineArguments machines;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description =
+                    "Where a finding goes; out/<scenario>-smallest/hunt-<seed> by default. Several variants, and the findings of --all, get folders below it.")
+    @Nullable
+    Path out;
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            converter = SweepArguments.JobsConverter.class,
+            description =
+                    "How many runs at a time; by default as many as there are processors. With --runs, the result is the same for any number.")
+    @Nullable
+    Integer jobs;
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        OwnProtocols.checkAssertions();
+        Loaded loaded = arguments.load();
+        loaded.notices().forEach(terminal().err()::println);
+        Scenario scenario = loaded.scenario();
+        String name = Shrink.name(scenario.name());
+        String part = hunting.part.equals(Part.WHOLE)
+                ? ""
+                : "-part-" + hunting.part.index() + "-of-" + hunting.part.of();
+        Path root = out == null
+                ? Path.of(
+                        "out", name, "hunt-" + scenario.seed() + (hunting.all ? "-all" : "") + part)
+                : out;
+        Map<Scenario.Variant, Hunt> hunts = new LinkedHashMap<>();
+        for (Scenario.Variant variant : scenario.variants()) {
+            check(folder(root, scenario, variant, 1), name);
+            hunts.put(
+                    variant,
+                    new Hunt(Draft.of(loaded.variantYaml(variant.name())), hunting.scope()));
+        }
+        SearchOutcome outcome = SearchOutcome.MET;
+        for (Map.Entry<Scenario.Variant, Hunt> hunt : hunts.entrySet()) {
+            outcome = outcome.and(hunt(hunt.getValue(), scenario, hunt.getKey(), root));
+        }
+        return Exit.of(outcome);
+    }
+
+    private Path folder(Path root, Scenario scenario, Scenario.Variant variant, int finding) {
+        Path ofVariant = (out == null && !arguments.variants.isEmpty())
+                        || scenario.variants().size() > 1
+                ? root.resolve(variant.name())
+                : root;
+        return hunting.all ? ofVariant.resolve(Integer.toString(finding)) : ofVariant;
+    }
+
+    private static void check(Path folder, String name) throws CannotWriteException, IOException {
+        if (Files.isDirectory(folder) && !isResult(folder)) {
+            try (Stream<Path> below = Files.list(folder)) {
+                if (below.anyMatch(HuntCommand::isResult)) {
+                    throw new CannotWriteException(
+                            folder
+                                    + " holds several results, as a hunt with variants or --all writes them; choose another --out");
+                }
+            }
+        }
+        ResultFolder.check(folder, name);
+    }
+
+    private static boolean isResult(Path folder) {
+        return Files.exists(folder.resolve("result.json"));
+    }
+
+    private SearchOutcome hunt(Hunt hunt, Scenario scenario, Scenario.Variant variant, Path root)
+            throws Exception {
+        Hunt.Budget budget = hunting.budget(scenario.variants().size());
+        HuntText text = new HuntText(terminal());
+        text.begin(scenario, variant, hunt);
+        try (HuntProgress progress =
+                new HuntProgress(terminal(), budget, folder(root, scenario, variant, 1))) {
+            Hunt.Result result = hunt.run(
+                    scenario.seed(), budget, machines.engine, machines.master, jobs, progress);
+            List<Sighting> all = Stream.concat(
+                            result.sightings().stream(), result.lookalikes().stream())
+                    .toList();
+            progress.found(all);
+            if (all.isEmpty() || hunting.all) {
+                text.tried(result.tried(), result.sightings().size());
+            }
+            if (result.outcome() == SearchOutcome.UNDECIDED) {
+                text.undecided(result.doubts());
+            }
+            List<Sighting> reported = new ArrayList<>();
+            for (Sighting sighting : all) {
+                boolean lookalike = result.lookalikes().contains(sighting);
+                if (!lookalike) {
+                    text.found(sighting);
+                }
+                Draft smallest = lookalike && reported.stream().anyMatch(sighting::repeats)
+                        ? null
+                        : smallest(hunt, sighting, progress);
+                // Its other kinds of faults may prove needless.
+                if (smallest == null
+                        || (lookalike
+                                && reported.stream()
+                                        .anyMatch(sighting.reducedTo(smallest)::repeats))) {
+                    progress.written(sighting);
+                    continue;
+                }
+                if (lookalike) {
+                    text.foundAgain(sighting);
+                }
+                reported.add(sighting.reducedTo(smallest));
+                report(
+                        hunt,
+                        sighting,
+                        smallest,
+                        folder(root, scenario, variant, reported.size()),
+                        progress,
+                        text);
+            }
+            int number = reported.size();
+            Path unused = folder(root, scenario, variant, number + 1);
+            if ((number == 0 || hunting.all) && isResult(unused)) {
+                text.earlier(unused);
+            }
+            return result.outcome();
+        }
+    }
+
+    private Draft smallest(Hunt hunt, Sighting sighting, HuntProgress progress) {
+        return hunt.smallest(
+                sighting,
+                jobs == null ? Runtime.getRuntime().availableProcessors() : jobs,
+                (runs, yaml) -> progress.shrunk(sighting, runs, yaml));
+    }
+
+    private void report(
+            Hunt hunt,
+            Sighting sighting,
+            Draft smallest,
+            Path folder,
+            HuntProgress progress,
+            HuntText text)
+            throws Exception {
+        try (TraceStores stores = TraceStores.temporary()) {
+            Optional<Specimen> told = hunt.told(sighting, smallest, stores);
+            if (told.isPresent()) {
+                told.get().write(folder, Rendering.USUAL, Shell.found(folder));
+                progress.written(sighting);
+                text.smallest(told.get(), folder);
+            } else {
+                Path file = Path.of(folder + ".yaml");
+                HuntProgress.write(file, smallest.yaml());
+                progress.written(sighting);
+                text.aborted(sighting, file);
+            }
+        }
+    }
+
+    private Terminal terminal() {
+        return Terminal.of(spec.commandLine());
+    }
+}

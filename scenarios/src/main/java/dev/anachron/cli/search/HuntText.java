@@ -1,0 +1,138 @@
+package dev.anachron.cli.search;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Layout;
+
+import dev.anachron.report.Doubt;
+import dev.anachron.search.shrink.Specimen;
+import dev.anachron.search.hunt.Hunt;
+import dev.anachron.search.hunt.Sighting;
+import dev.anachron.search.hunt.Tried;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Setup;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** What a hunt prints. */
+record HuntText(Terminal terminal) {
+
+    private static final int LABELS = 12;
+    private static final int FEW_RUNS = 1_000;
+
+    void begin(Scenario scenario, Scenario.Variant variant, Hunt hunt) {
+        List<String> unpromised = hunt.unpromised();
+        Setup setup = variant.setup();
+        line("");
+        line("Hunting in " + scenario.name()
+                + (scenario.variants().size() > 1 ? ", variant " + variant.name() : "")
+                + ", with seed " + scenario.seed() + ".");
+        if (!setup.faults().isEmpty()
+                || !setup.script().isEmpty()
+                || !variant.drawn().isNothing()) {
+            line(
+                    "It draws its own faults and load, and leaves out the scenario's faults and script.");
+        }
+        if (!unpromised.isEmpty()) {
+            line("Not promised with these settings and levels, so judged only with --promise: "
+                    + String.join(", ", unpromised) + ".");
+        }
+        if (!hunt.unstated().isEmpty()) {
+            line(
+                    "Judged on request, although the protocol does not promise it with these settings and levels: "
+                            + String.join(", ", hunt.unstated()) + ".");
+        }
+        terminal.out().flush();
+    }
+
+    void earlier(Path folder) {
+        terminal.out().println(folder + " is from an earlier hunt.");
+    }
+
+    void tried(Tried tried, int findings) {
+        line((findings == 0 ? "No finding" : findings == 1 ? "1 finding" : findings + " findings")
+                + " in " + count(tried.runs()) + (tried.runs() == 1 ? " run." : " runs.")
+                + (findings == 0 && tried.runs() < FEW_RUNS
+                        ? " That says little: many mistakes take thousands."
+                        : ""));
+        if (tried.runs() == 0) {
+            return;
+        }
+        field(
+                "nodes",
+                tried.sizes().stream().map(String::valueOf).collect(Collectors.joining(", ")));
+        field(
+                "faults",
+                tried.faults().isEmpty()
+                        ? (tried.undecided() > 0
+                                ? "none had an effect in a run that ended"
+                                : "none had an effect")
+                        : counts(tried.faults()));
+        field(
+                "covered",
+                count(tried.states()) + " states of the cluster, " + count(tried.operations())
+                        + " operations, " + count(tried.events()) + " events");
+        field(
+                "tested",
+                tried.tested().isEmpty()
+                        ? "nothing"
+                        : "in so many runs: " + counts(tried.tested()));
+        if (tried.undecided() > 0) {
+            field(
+                    "undecided",
+                    count(tried.undecided())
+                            + " runs were too long, too hard for a checker, or ended by an exception");
+        }
+    }
+
+    void undecided(List<Doubt> doubts) {
+        line(terminal.doubtful("Undecided") + ": " + Doubt.joined(doubts) + ".");
+    }
+
+    void found(Sighting sighting) {
+        line("");
+        line("Found in run " + count(sighting.run()) + ": " + sighting.symptom().title() + ".");
+        terminal.out().flush();
+    }
+
+    void foundAgain(Sighting sighting) {
+        line("");
+        line("Also in run " + count(sighting.run()) + ": " + sighting.symptom().title() + ".");
+        line(
+                "It differs from the findings above in its kinds of faults or its damage, so it may have another cause.");
+    }
+
+    void smallest(Specimen specimen, Path folder) {
+        line("The smallest scenario for it has " + ShrinkCommand.size(specimen.judged()) + ":");
+        line("");
+        specimen.loaded().resolvedYaml().lines().forEach(one -> terminal.out().println("  " + one));
+        line("");
+        terminal.out().println("Result: " + folder);
+        terminal.out().println("Report: " + folder.resolve("report.html"));
+    }
+
+    void aborted(Sighting sighting, Path file) {
+        line(Terminal.harmless(sighting.symptom().reason()));
+        terminal.out().println("Such a run has no page. Its scenario: " + file);
+    }
+
+    private static String counts(Map<String, Long> byName) {
+        return byName.entrySet().stream()
+                .map(one -> one.getKey() + " " + count(one.getValue()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String count(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+
+    private void field(String label, String text) {
+        new Layout(terminal.out(), 100).line(Layout.padded("  " + label, LABELS), text);
+    }
+
+    private void line(String text) {
+        terminal.out().println(text);
+    }
+}

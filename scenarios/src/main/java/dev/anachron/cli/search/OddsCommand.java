@@ -1,0 +1,152 @@
+package dev.anachron.cli.search;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.option.ScenarioArguments;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.option.PromiseArgument;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.SimTime;
+import dev.anachron.load.Loaded;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.render.Png;
+import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.view.chart.odds.OddsChart;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Odds;
+import dev.anachron.report.Odds.Turn;
+import dev.anachron.result.Content;
+import dev.anachron.result.WholeFile;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Runs;
+import dev.anachron.run.blame.NothingBrokenException;
+import dev.anachron.search.odds.ResampledRuns;
+import dev.anachron.store.TraceStores;
+import dev.anachron.sweep.Share;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron odds}: finds the moments that decided on a violation. */
+@Command(
+        name = "odds",
+        description = "Finds the moments that decided a violation: it repeats the run from many"
+                + " moments on, with new random choices.")
+public final class OddsCommand implements Callable<Integer> {
+    private static final int LINES_AT_MOST = 3;
+
+    @Mixin
+    ScenarioArguments arguments;
+
+    @Mixin
+    PromiseArgument promise;
+
+    @Option(
+            names = "--futures",
+            paramLabel = "N",
+            defaultValue = "50",
+            description = "The number of runs from each moment; 50 by default.")
+    int futures;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description = "Where the picture goes, .png or .svg; out/<scenario>/odds-<seed>.png by"
+                    + " default.")
+    @Nullable
+    Path out;
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        if (futures < 1) {
+            throw new ParameterException(spec.commandLine(), "--futures is 1 or more");
+        }
+        Loaded loaded = arguments.load();
+        Path picture = out == null
+                ? Path.of(
+                        "out",
+                        loaded.scenario().name(),
+                        "odds-" + loaded.scenario().seed() + ".png")
+                : out;
+        WholeFile file = WholeFile.at(picture);
+        try (TraceStores stores = TraceStores.temporary()) {
+            Judged judged = violating(loaded, stores);
+            Finding broken = promise.broken(judged).orElseThrow();
+            Odds odds = ResampledRuns.of(judged, broken, futures);
+            print(judged, odds);
+            Figure figure = new OddsChart().draw(judged.with(odds));
+            Path above = picture.toAbsolutePath().getParent();
+            if (out == null && above != null) {
+                Files.createDirectories(above);
+            }
+            file.write(
+                    picture.toString().endsWith(".svg")
+                            ? Content.of(Svg.render(figure.drawing(), "odds"))
+                            : Content.of(Png.render(figure.drawing())));
+            line("Picture: " + picture);
+        }
+        return Exit.OK;
+    }
+
+    /** The first variant that breaks the selected promise. */
+    private Judged violating(Loaded loaded, TraceStores stores) throws NothingBrokenException {
+        List<Judged> variants = Judgement.check(Runs.simulate(
+                loaded.scenario(),
+                Runs.Simulator.keeping(stores),
+                arguments.headline(terminal(), true)));
+        Optional<Judged> first = variants.stream()
+                .filter(judged -> promise.broken(judged).isPresent())
+                .findFirst();
+        return first.orElseThrow(
+                () -> promise.nothing(arguments, loaded.scenario().seed()));
+    }
+
+    private void print(Judged judged, Odds odds) {
+        line("");
+        line(terminal().bold(judged.variant().name()) + ": " + odds.promise() + " "
+                + terminal().bad("violated"));
+        Share first = odds.points().get(0).violated();
+        line("  From the start of the run on, " + first.count() + " of " + first.of()
+                + " courses of chance lead to it: " + percent(first.value()) + " ("
+                + percent(first.low()) + " to " + percent(first.high()) + ").");
+        odds.turns().forEach(this::print);
+    }
+
+    private void print(Turn turn) {
+        String from = SimTime.text(turn.before().atNanos());
+        if (!turn.exact()) {
+            line("  " + from + " to " + SimTime.text(turn.after().atNanos()) + "  " + turn.step());
+            return;
+        }
+        line("  " + from + "  " + turn.step());
+        List<String> events = turn.before().events();
+        events.stream().limit(LINES_AT_MOST).forEach(event -> line("      " + event));
+        if (events.size() > LINES_AT_MOST) {
+            line("      and " + (events.size() - LINES_AT_MOST) + " more at this instant");
+        }
+    }
+
+    private static String percent(double share) {
+        return Digits.percent(100 * share, 0) + " %";
+    }
+
+    private void line(String text) {
+        terminal().out().println(text);
+    }
+
+    private Terminal terminal() {
+        return Terminal.of(spec.commandLine());
+    }
+}

@@ -1,0 +1,185 @@
+package dev.anachron.cli.search;
+import dev.anachron.run.Shell;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.option.ScenarioArguments;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.option.PromiseArgument;
+import dev.anachron.cli.option.SweepArguments;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.load.Draft;
+import dev.anachron.load.Loaded;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.result.Rendering;
+import dev.anachron.result.ResultFolder;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Runs;
+import dev.anachron.run.Simulated;
+import dev.anachron.search.shrink.Shrink;
+import dev.anachron.search.shrink.Shrink.Budget;
+import dev.anachron.search.shrink.Shrink.Shrunk;
+import dev.anachron.search.shrink.Specimen;
+import dev.anachron.scenario.Setup;
+import dev.anachron.store.TraceStores;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron shrink}: finds the smallest scenario that still breaks the same promise. */
+@Command(
+        name = "shrink",
+        description = "Finds the smallest scenario that breaks the same promise in the same way.")
+public final class ShrinkCommand implements Callable<Integer> {
+    private static final long SECOND_NANOS = 1_000_000_000L;
+
+    @Mixin
+    ScenarioArguments arguments;
+
+    @Mixin
+    PromiseArgument promise;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Where the result goes; out/<scenario>-smallest/<seed> by default.")
+    @Nullable
+    Path out;
+
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            defaultValue = "2000",
+            converter = SweepArguments.CountConverter.class,
+            description = "Try at most this many scenarios; 2000 by default.")
+    Long runs;
+
+    @Option(
+            names = "--patience",
+            paramLabel = "SECONDS",
+            defaultValue = "600",
+            converter = SweepArguments.CountConverter.class,
+            description =
+                    "Stop after this many seconds and keep the smallest so far; 600 by default.")
+    Long patience;
+
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            converter = SweepArguments.JobsConverter.class,
+            description = "How many runs at a time; by default as many as there are processors."
+                    + " The result is the same for any number.")
+    @Nullable
+    Integer jobs;
+
+    @Spec
+    CommandSpec spec;
+
+    /** A variant that broke the promise. */
+    private record Broken(Judged judged, Finding finding) {
+        boolean expected() {
+            return judged.expectsBroken(finding.checker());
+        }
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Loaded loaded = arguments.load();
+        String name = Shrink.name(loaded.scenario().name());
+        Path folder = out == null
+                ? Path.of("out", name, Long.toString(loaded.scenario().seed()))
+                : out;
+        ResultFolder.check(folder, name);
+        try (TraceStores stores = TraceStores.temporary()) {
+            Broken broken = broken(loaded, stores);
+            Shrunk shrunk = shrunk(loaded, broken, folder);
+            line("");
+            line(broken.judged().variant().name() + ": " + broken.finding().checker()
+                    + " is violated with " + size(broken.judged()) + ".");
+            return write(broken, shrunk, stores, folder);
+        }
+    }
+
+    private Broken broken(Loaded loaded, TraceStores stores) throws Exception {
+        List<Simulated> simulated = Runs.simulate(
+                loaded.scenario(),
+                Runs.Simulator.keeping(stores),
+                arguments.headline(terminal(), true));
+        List<Broken> broken = Judgement.check(simulated).stream()
+                .flatMap(judged ->
+                        promise.broken(judged).map(finding -> new Broken(judged, finding)).stream())
+                .toList();
+        // A variant that is meant to break the promise is more useful than one in which it happens
+        // to break.
+        return broken.stream()
+                .filter(Broken::expected)
+                .findFirst()
+                .or(() -> broken.stream().findFirst())
+                .orElseThrow(() -> promise.nothing(arguments, loaded.scenario().seed()));
+    }
+
+    private Shrunk shrunk(Loaded loaded, Broken broken, Path folder) {
+        int budget = (int) Math.min(runs, Integer.MAX_VALUE);
+        Path kept = folder.resolveSibling(folder.getFileName() + ".yaml");
+        try (ShrinkProgress progress = new ShrinkProgress(terminal(), budget, kept)) {
+            return Shrink.of(
+                    loaded,
+                    broken.judged(),
+                    broken.finding(),
+                    new Budget(
+                            budget,
+                            patience * SECOND_NANOS,
+                            jobs == null ? Runtime.getRuntime().availableProcessors() : jobs),
+                    progress);
+        }
+    }
+
+    private int write(Broken broken, Shrunk shrunk, TraceStores stores, Path folder)
+            throws Exception {
+        Specimen smallest =
+                Specimen.told(Draft.of(shrunk.yaml()), broken.finding().checker(), stores);
+        Judged judged = smallest.judged();
+        smallest.write(folder, Rendering.USUAL, Shell.found(folder));
+        line("It still is with " + size(judged) + ":");
+        line("");
+        smallest.loaded().resolvedYaml().lines().forEach(line -> line("  " + line));
+        line("");
+        line("Tried " + shrunk.runs() + " scenarios"
+                + (shrunk.complete()
+                        ? ": nothing more can go."
+                        : "; more of them (--runs, --patience) may find a smaller one."));
+        line("Result: " + folder);
+        line("Report: " + folder.resolve("report.html"));
+        return Exit.OK;
+    }
+
+    /** {@code 3 nodes, 2 clients, 4 operations and 1 fault, within 602ms}. */
+    static String size(Judged judged) {
+        Setup setup = judged.variant().setup();
+        List<String> counts = new ArrayList<>(List.of(
+                count(setup.cluster().nodes().size(), "node"),
+                count(setup.clients().size(), "client"),
+                count(judged.run().history().operations().size(), "operation")));
+        return String.join(", ", counts) + " and " + count(setup.faults().size(), "fault")
+                + ", within " + SimTime.span(setup.durationNanos());
+    }
+
+    private static String count(int count, String what) {
+        return count + " " + what + (count == 1 ? "" : "s");
+    }
+
+    private void line(String text) {
+        terminal().out().println(text);
+    }
+
+    private Terminal terminal() {
+        return Terminal.of(spec.commandLine());
+    }
+}

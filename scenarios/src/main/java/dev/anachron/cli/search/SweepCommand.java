@@ -1,0 +1,158 @@
+package dev.anachron.cli.search;
+import dev.anachron.run.Shell;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.option.EngineArguments;
+import dev.anachron.cli.option.SweepArguments;
+import dev.anachron.run.Version;
+
+import dev.anachron.library.Library;
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.load.Source;
+import dev.anachron.load.StoredScenario;
+import dev.anachron.result.SweepFolder;
+import dev.anachron.search.parallel.Engine.Crew;
+import dev.anachron.search.sweep.Grid;
+import dev.anachron.search.sweep.Plan;
+import dev.anachron.search.sweep.Sweep;
+import dev.anachron.search.sweep.SweepFiles;
+import dev.anachron.search.sweep.Task;
+import dev.anachron.search.sweep.Trials;
+import dev.anachron.sweep.Cell;
+import dev.anachron.sweep.Design;
+import dev.anachron.sweep.Design.Part;
+import dev.anachron.sweep.RunLine.Ending;
+import dev.anachron.sweep.Summary;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code anachron sweep}: runs a scenario with many seeds, and with every combination of some
+ * settings.
+ */
+@Command(
+        name = "sweep",
+        description = "Runs a scenario with many seeds, and counts how often each promise breaks.")
+public final class SweepCommand implements Callable<Integer> {
+    @Parameters(
+            paramLabel = "SCENARIO",
+            description = "A name from 'anachron list', or a YAML file.")
+    String scenario;
+
+    @Mixin
+    SweepArguments arguments;
+
+    @Mixin
+    EngineArguments machines;
+
+    @Option(
+            names = "--variant",
+            paramLabel = "NAME",
+            description = "Run only this variant; may be given more than once.")
+    List<String> variants = new ArrayList<>();
+
+    @Option(
+            names = "--set",
+            paramLabel = "PATH=V1,V2,…",
+            description =
+                    "Change one value by its path in the YAML; with several values, run each. If"
+                            + " it is given more than once, run every combination.")
+    List<String> sets = new ArrayList<>();
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Where the result goes; out/<scenario>/seeds-<A>-<B> by default.")
+    @Nullable
+    Path out;
+
+    @Option(names = "--resume", description = "Continue an interrupted sweep.")
+    boolean resume;
+
+    @Mixin
+    SweepOutput output;
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        if (arguments.enough != null && !arguments.part.equals(Part.WHOLE)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--until needs to know all runs, and --shard has a part of them");
+        }
+        output.check();
+        Source written = new Library().find(scenario);
+        Source source = resume ? StoredScenario.of(written) : written;
+        Grid grid = Grid.of(sets);
+        Trials trials = Trials.of(source, grid, variants, arguments.limits());
+        trials.loaded().notices().forEach(terminal().err()::println);
+        Design design = design(trials, grid);
+        Plan plan = new Plan(design, trials, (cell, seed) -> replay(cell, grid, seed));
+        Path folder = out == null ? folder(design) : out;
+        try (Crew<Task, List<Ending>> crew =
+                        machines.engine.crew(trials, machines.master, arguments.jobs);
+                SweepFolder into = SweepFolder.begin(folder, design, resume)) {
+            into.discardedVersion()
+                    .ifPresent(version -> terminal()
+                            .err()
+                            .println("anachron: warning: Anachron " + version
+                                    + " began this sweep, this is " + Version.text()
+                                    + "; its runs are made again, since they may differ"));
+            Sweep sweep = new Sweep(plan, into);
+            try (SweepProgress progress = new SweepProgress(terminal(), design)) {
+                sweep.run(crew, arguments.enough(), progress);
+            }
+            Summary summary = sweep.summary();
+            into.finish(SweepFiles.of(
+                    summary,
+                    trials.loaded().scenario().question(),
+                    trials.loaded().resolvedYaml()));
+            return output.tell(terminal(), summary, folder);
+        }
+    }
+
+    private Design design(Trials trials, Grid grid) {
+        String start = "anachron sweep " + Shell.quoted(scenario) + " --seeds "
+                + arguments.seeds.first() + ".." + arguments.seeds.last();
+        String command = Shell.command(start, variants, sets) + arguments.until();
+        return new Design(
+                trials.loaded().scenario().name(),
+                Version.text(),
+                command,
+                arguments.seeds.first(),
+                arguments.seeds.last(),
+                arguments.part,
+                trials.cells(grid),
+                OwnProtocols.jars());
+    }
+
+    private String replay(Cell cell, Grid grid, long seed) {
+        String start = "anachron run " + Shell.quoted(scenario) + " --seed " + seed;
+        return Shell.command(start, List.of(cell.variant()), grid.sets(cell.sets()));
+    }
+
+    private static Path folder(Design design) {
+        String part = design.part().equals(Part.WHOLE)
+                ? ""
+                : "-part-" + design.part().index() + "-of-" + design.part().of();
+        return Path.of(
+                "out",
+                design.scenario(),
+                "seeds-" + design.firstSeed() + "-" + design.lastSeed() + part);
+    }
+
+    private Terminal terminal() {
+        return Terminal.of(spec.commandLine());
+    }
+}

@@ -1,0 +1,47 @@
+package dev.anachron.cli.search;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Exit;
+
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.SweepJson;
+import dev.anachron.result.WholeFile;
+import dev.anachron.search.sweep.SweepFiles;
+import dev.anachron.sweep.Summary;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Prints the results of a sweep, in addition to the files in its folder. */
+final class SweepOutput {
+    @Option(names = "--json", description = "Print summary.json and nothing else.")
+    boolean json;
+
+    @Option(
+            names = "--junit",
+            paramLabel = "FILE",
+            description = "Write the expectations as JUnit XML, too, for a build server.")
+    @Nullable
+    Path junit;
+
+    /** Checks before the first run that the report can be written. */
+    void check() throws CannotWriteException {
+        if (junit != null) {
+            WholeFile.at(junit);
+        }
+    }
+
+    /** Prints the requested output, and returns the exit code. */
+    int tell(Terminal terminal, Summary summary, Path folder) throws CannotWriteException {
+        if (junit != null) {
+            SweepFiles.junit(summary, junit);
+        }
+        if (json) {
+            byte[] bytes = SweepJson.summary(summary);
+            terminal.out().print(new String(bytes, StandardCharsets.UTF_8));
+        } else {
+            new SweepText(terminal, summary).print(folder);
+        }
+        return Exit.of(summary.outcome());
+    }
+}

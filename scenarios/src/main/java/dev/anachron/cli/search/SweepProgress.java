@@ -1,0 +1,102 @@
+package dev.anachron.cli.search;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.ProgressLine;
+
+import dev.anachron.search.sweep.Sweep;
+import dev.anachron.sweep.Design;
+import dev.anachron.sweep.Tally;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Shows the progress of a sweep: a bar with its rate and the remaining time on a terminal,
+ * otherwise one line at the end.
+ */
+final class SweepProgress implements Sweep.Watcher, AutoCloseable {
+    private static final long NOW_AND_THEN_NANOS = 200_000_000;
+    private static final double NANOS_IN_SECOND = 1e9;
+
+    private final Terminal terminal;
+    private final Design design;
+    private final long begunNanos = System.nanoTime();
+    private long shownNanos;
+    private final Thread farewell = new Thread(this::sayHowToGoOn, "say how to go on");
+    private long before = -1;
+    private long done;
+    private boolean interrupted;
+
+    SweepProgress(Terminal terminal, Design design) {
+        this.terminal = terminal;
+        this.design = design;
+        Runtime.getRuntime().addShutdownHook(farewell);
+    }
+
+    @Override
+    public synchronized void done(long seeds, List<Tally> tallies) {
+        before = before < 0 ? seeds - 1 : before;
+        done = seeds;
+        long nowNanos = System.nanoTime();
+        if (terminal.colours() && !interrupted && nowNanos - shownNanos > NOW_AND_THEN_NANOS) {
+            shownNanos = nowNanos;
+            terminal.progress(bar(tallies));
+        }
+    }
+
+    private String bar(List<Tally> tallies) {
+        long unmet = tallies.stream()
+                .flatMap(tally -> tally.expectations().stream())
+                .filter(came -> !came.expected().sometimes())
+                .mapToLong(came -> came.unmet().count())
+                .sum();
+        long failed = tallies.stream()
+                .mapToLong(tally -> tally.runs() - tally.ended())
+                .sum();
+        double left = (design.seeds() - done) / Math.max(1e-9, seedsASecond());
+        return ProgressLine.bar(done, design.seeds()) + " " + done + "/" + design.seeds()
+                + " seeds, " + rate() + ", unmet " + unmet
+                + (failed > 0 ? ", failed " + failed : "") + ", " + clock(left) + " left";
+    }
+
+    private double seedsASecond() {
+        return (done - Math.max(0, before))
+                * NANOS_IN_SECOND
+                / Math.max(1, System.nanoTime() - begunNanos);
+    }
+
+    private String rate() {
+        double runs = seedsASecond() * design.cells().size();
+        return String.format(Locale.ROOT, runs < 10 ? "%.1f" : "%.0f", runs) + " runs a second";
+    }
+
+    private static String clock(double seconds) {
+        long whole = (long) Math.min(seconds, 359_999);
+        return whole < 3_600
+                ? String.format(Locale.ROOT, "%d:%02d", whole / 60, whole % 60)
+                : String.format(Locale.ROOT, "%d:%02d h", whole / 3_600, whole / 60 % 60);
+    }
+
+    private synchronized void sayHowToGoOn() {
+        interrupted = true;
+        terminal.err()
+                .println((terminal.colours() ? "\n" : "")
+                        + "Interrupted. What is finished is kept: the same command with --resume"
+                        + " goes on.");
+        terminal.err().flush();
+    }
+
+    @Override
+    public void close() {
+        Runtime.getRuntime().removeShutdownHook(farewell);
+        if (terminal.colours()) {
+            terminal.progress("");
+        }
+        if (done > 0) {
+            terminal.err()
+                    .println("ran "
+                            + (done - Math.max(0, before)) * design.cells().size() + " runs ("
+                            + rate() + ")");
+        }
+        terminal.err().flush();
+    }
+}

@@ -1,0 +1,302 @@
+package dev.anachron.cli.teach;
+import dev.anachron.cli.terminal.ProgressLine;
+import dev.anachron.run.Shell;
+import dev.anachron.run.Version;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
+
+import dev.anachron.load.yaml.SourceFiles;
+
+import dev.anachron.run.Embedded;
+import dev.anachron.library.Library;
+import dev.anachron.library.UnknownScenarioException;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.text.SavedText;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.text.UnreadableFileException;
+import dev.anachron.load.course.Syllabus;
+import dev.anachron.load.course.Syllabus.Lesson;
+import dev.anachron.load.course.SyllabusReader;
+import dev.anachron.page.ManualPage;
+import dev.anachron.page.ReportPage;
+import dev.anachron.result.ResultFolder;
+import dev.anachron.result.SiteFolder;
+import dev.anachron.run.Judgement;
+import dev.anachron.teach.course.Courses;
+import dev.anachron.teach.course.Courses.Practice;
+import dev.anachron.teach.course.Playground;
+import dev.anachron.teach.course.Site;
+import dev.anachron.teach.course.SiteMap;
+import dev.anachron.teach.manual.Manual;
+import dev.anachron.teach.manual.ManualSources;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code anachron site}: writes the catalogue as web pages that a course can publish. */
+@Command(
+        name = "site",
+        description = "Writes a static site: every scenario's page, an index, and the manual.")
+public final class SiteCommand implements Callable<Integer> {
+    @Parameters(
+            paramLabel = "SCENARIO",
+            arity = "0..*",
+            description =
+                    "Names from 'anachron list' or YAML files; by default the whole catalogue.")
+    List<String> scenarios = new ArrayList<>();
+
+    /** By scenario, its text. */
+    private final Map<String, Source> sources = new HashMap<>();
+
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "DIR",
+            description = "Where the site goes; replaces an older site there.")
+    Path out;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "Use this seed for all instead of each scenario's own.")
+    @Nullable
+    Long seed;
+
+    @Option(
+            names = "--syllabus",
+            paramLabel = "FILE",
+            description =
+                    "The lessons and exercises of your course; by default those that come with Anachron.")
+    @Nullable
+    Path syllabus;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description =
+                    "The address at which you publish the site; shared links then have a picture.")
+    @Nullable
+    String url;
+
+    @Spec
+    CommandSpec spec;
+
+    @Override
+    public Integer call() throws Exception {
+        String address = address();
+        List<Site.Part> parts = parts();
+        Syllabus course = course(parts);
+        List<Practice> practices = practices(course);
+        SiteMap map = new SiteMap(
+                course,
+                parts.stream().map(part -> part.loaded().scenario().name()).toList(),
+                practices.stream().map(one -> one.lesson().scenario()).toList());
+        try (SiteFolder folder = SiteFolder.begin(out)) {
+            Site site = new Site(folder, ResultFolder.nearest(out), Version.text(), map, address);
+            List<Site.Written> pages = write(site, parts, practices);
+            for (var file :
+                    Manual.files(ManualSources.shipped(), Version.text()).entrySet()) {
+                folder.add(ManualPage.FOLDER + file.getKey(), file.getValue());
+            }
+            site.finish(pages, playground(site, parts));
+            terminal().out().println("Site: " + out.resolve("index.html"));
+            return exit(pages);
+        }
+    }
+
+    /** The address of the site with a slash at its end; empty without one. */
+    private String address() {
+        if (url == null) {
+            return "";
+        }
+        try {
+            URI address = new URI(url);
+            boolean web = "https".equalsIgnoreCase(address.getScheme())
+                    || "http".equalsIgnoreCase(address.getScheme());
+            if (web
+                    && address.getHost() != null
+                    && address.getQuery() == null
+                    && address.getFragment() == null) {
+                return url.endsWith("/") ? url : url + "/";
+            }
+        } catch (URISyntaxException e) {
+            // The message below fits this, too.
+        }
+        throw new ParameterException(
+                spec.commandLine(),
+                "--url '" + url
+                        + "' is not the address of a folder on the web; expected for example"
+                        + " https://example.org/course/");
+    }
+
+    /** The scenarios of the site may have lessons, and those of the catalogue. */
+    private Syllabus course(List<Site.Part> parts)
+            throws InvalidScenarioException, UnreadableFileException, IOException {
+        List<String> names = Stream.concat(
+                        new Library().names().stream(),
+                        parts.stream().map(part -> part.loaded().scenario().name()))
+                .distinct()
+                .toList();
+        if (syllabus == null) {
+            return Courses.shipped(names);
+        }
+        return SyllabusReader.read(SourceFiles.read(syllabus.toString(), "a syllabus"), names);
+    }
+
+    /**
+     * The exercises for scenarios of the site; none without an engine for browsers. Those of a user's syllabus are tried
+     * first.
+     */
+    private List<Practice> practices(Syllabus course) throws InvalidScenarioException {
+        List<Practice> practices = new ArrayList<>();
+        for (Lesson lesson : course.lessons()) {
+            Source source = sources.get(lesson.scenario());
+            if (source == null || lesson.exercises().isEmpty()) {
+                continue;
+            }
+            String flaw = syllabus == null ? "" : Courses.flaw(lesson, source);
+            if (!flaw.isEmpty()) {
+                throw new ParameterException(
+                        spec.commandLine(), syllabus + ": " + lesson.scenario() + ": " + flaw);
+            }
+            if (ReportPage.runs()) {
+                practices.add(Courses.practice(lesson, source, Version.text()));
+            }
+        }
+        return practices;
+    }
+
+    /**
+     * The playground; null without an engine for browsers, or if one of the user's scenarios has
+     * its name.
+     */
+    private static Site.@Nullable Written playground(Site site, List<Site.Part> parts)
+            throws Exception {
+        if (!ReportPage.runs()) {
+            return null;
+        }
+        Site.Part playground = Playground.part(Version.text());
+        String name = playground.loaded().scenario().name();
+        boolean taken = parts.stream()
+                .anyMatch(part -> part.loaded().scenario().name().equalsIgnoreCase(name));
+        return taken ? null : site.writing(playground).call();
+    }
+
+    /** All parts of the site, loaded first, so that errors are found before any run. */
+    private List<Site.Part> parts() throws UnknownScenarioException, InvalidScenarioException {
+        Library library = new Library();
+        List<Site.Part> parts = new ArrayList<>();
+        List<String> taken = new ArrayList<>(List.of("index"));
+        for (String name : scenarios.isEmpty() ? library.names() : scenarios) {
+            Source source = library.find(name);
+            Overrides overrides = new Overrides(List.of(), seed, List.of());
+            var loaded = ScenarioLoader.load(source, overrides);
+            loaded.notices().forEach(terminal().err()::println);
+            String title = loaded.scenario().name();
+            if (taken.stream().anyMatch(title::equalsIgnoreCase)) {
+                throw new ParameterException(
+                        spec.commandLine(), "two pages would be called '" + title + ".html'");
+            }
+            taken.add(title);
+            sources.put(title, source);
+            String command = "anachron run " + Shell.quoted(name) + " --seed "
+                    + loaded.scenario().seed();
+            String request = Embedded.of(
+                    source, overrides, name, Version.text(), loaded.scenario().seed());
+            parts.add(new Site.Part(family(source), loaded, command, request));
+        }
+        return parts;
+    }
+
+    /** The family of a scenario: {@code raft} for {@code catalogue/raft/dethroned-leader.yaml}. */
+    private static String family(Source source) {
+        String[] folders = source.name().split("/", -1);
+        return source.file() || folders.length < 3 ? "scenarios" : folders[folders.length - 2];
+    }
+
+    /** Writes all pages in parallel; returns those of the scenarios. */
+    private List<Site.Written> write(Site site, List<Site.Part> parts, List<Practice> practices)
+            throws Exception {
+        ExecutorService workers =
+                Executors.newFixedThreadPool(Site.pagesAtOnce(), SiteCommand::worker);
+        try {
+            List<Future<Site.Written>> pages =
+                    parts.stream().map(site::writing).map(workers::submit).toList();
+            List<Future<Site.Written>> exercises = practices.stream()
+                    .map(one -> site.writing(one.part(), Courses.file(one.lesson())))
+                    .map(workers::submit)
+                    .toList();
+            List<Site.Written> written = collected(parts, pages);
+            for (Future<Site.Written> page : exercises) {
+                result(page);
+            }
+            return written;
+        } finally {
+            workers.shutdownNow();
+        }
+    }
+
+    /** The pages in the order of the scenarios, not in that of completion. */
+    private List<Site.Written> collected(List<Site.Part> parts, List<Future<Site.Written>> pages)
+            throws Exception {
+        ProgressLine progress = new ProgressLine(terminal(), parts.size());
+        List<Site.Written> written = new ArrayList<>();
+        for (int i = 0; i < parts.size(); i++) {
+            String name = parts.get(i).loaded().scenario().name();
+            progress.starts(i, name);
+            written.add(result(pages.get(i)));
+            progress.ended(i, name, written.get(i).entry().met().word());
+        }
+        return written;
+    }
+
+    private static Site.Written result(Future<Site.Written> page) throws Exception {
+        try {
+            return page.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error; // such as too little memory
+            }
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        }
+    }
+
+    private static Thread worker(Runnable work) {
+        Thread thread = new Thread(work, "site");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    private static int exit(List<Site.Written> pages) {
+        List<Judgement.Outcome> outcomes =
+                pages.stream().map(Site.Written::outcome).toList();
+        if (outcomes.contains(Judgement.Outcome.NOT_MET)) {
+            return Exit.NOT_MET;
+        }
+        return outcomes.contains(Judgement.Outcome.UNDECIDED) ? Exit.UNDECIDED : Exit.OK;
+    }
+
+    private Terminal terminal() {
+        return Terminal.of(spec.commandLine());
+    }
+}

@@ -1,0 +1,78 @@
+package dev.anachron.cli.terminal;
+
+import java.io.PrintWriter;
+import java.util.Locale;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Help.Ansi.Style;
+
+/**
+ * The output of a command.
+ *
+ * @param out the requested output
+ * @param err progress and warnings
+ * @param colours whether the output is a terminal that shows colours
+ */
+public record Terminal(PrintWriter out, PrintWriter err, boolean colours) {
+    public static Terminal of(CommandLine command) {
+        return new Terminal(command.getOut(), command.getErr(), obeys());
+    }
+
+    /** Whether escape sequences work. The shell of an editor sets {@code TERM=dumb}. */
+    public static boolean obeys() {
+        return Ansi.AUTO.enabled() && !"dumb".equals(System.getenv("TERM"));
+    }
+
+    /**
+     * Shows a line of progress in place of the last one. A line wider than the terminal is cut off,
+     * since a second line could not be removed.
+     */
+    public void progress(String line) {
+        err.print("\r\u001b[K" + (line.isEmpty() ? "" : "\u001b[?7l" + line + "\u001b[?7h"));
+        err.flush();
+    }
+
+    /**
+     * A text from elsewhere without characters that control a terminal, such as escapes and bells.
+     */
+    public static String harmless(String text) {
+        StringBuilder harmless = new StringBuilder(text.length());
+        text.chars().forEach(character -> {
+            if (Character.isISOControl(character)) {
+                harmless.append(String.format(Locale.ROOT, "\\u%04x", character));
+            } else {
+                harmless.append((char) character);
+            }
+        });
+        return harmless.toString();
+    }
+
+    public String bold(String text) {
+        return styled(text, Style.bold);
+    }
+
+    public String good(String text) {
+        return styled(text, Style.fg_green);
+    }
+
+    public String bad(String text) {
+        return styled(text, Style.fg_red);
+    }
+
+    public String doubtful(String text) {
+        return styled(text, Style.fg_yellow);
+    }
+
+    public String faint(String text) {
+        return styled(text, Style.faint);
+    }
+
+    private String styled(String text, Style style) {
+        return colours ? style.on() + text + Style.reset.on() : text;
+    }
+
+    public static String tooMuchMemory() {
+        long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
+        return "more memory than Java may take (" + mebibytes + " MiB)";
+    }
+}

@@ -1,0 +1,157 @@
+package dev.anachron.histories.event;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.KnownOrder;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds what a history omits: an invocation before each result, and a process of its own for each operation. The
+ * order that this makes up must not be judged; {@link KnownOrder} says which one is real.
+ */
+public final class Completion implements Events {
+    private final KnownOrder order;
+
+    /** Whether all values are Jepsen's independent tuples, so that a read names its object. */
+    private final boolean tuples;
+
+    private final Events next;
+    private final Findings findings;
+    private final List<Event> open = new ArrayList<>();
+    private int processes;
+
+    public Completion(KnownOrder order, boolean tuples, Events next, Findings findings) {
+        this.order = order;
+        this.tuples = tuples;
+        this.next = next;
+        this.findings = findings;
+        if (!order.realTime()) {
+            findings.note("It has only results, so the order of real time is not known.");
+        }
+        if (!order.processes()) {
+            findings.note("It has no :process; each operation has one of its own here.");
+        }
+    }
+
+    @Override
+    public void take(Event event) {
+        if (!order.processes() && event.process() != null) {
+            next.take(event); // the nemesis
+        } else if (!Pairing.TYPES.contains(event.typeKeyword())) {
+            next.take(order.processes() ? event : of(newProcess(event), event)); // refused there
+        } else if (!order.realTime()) {
+            Event result = order.processes() ? event : of(newProcess(event), event);
+            if (!isNemesis(result)) {
+                next.take(invocation(result));
+            }
+            next.take(result);
+        } else if (event.typeKeyword().equals(":invoke")) {
+            Event invocation = of(newProcess(event), event);
+            open.add(invocation);
+            next.take(invocation);
+        } else {
+            end(event);
+        }
+    }
+
+    /** Whether it is a remark of a process that is no client, and so has no invocation. */
+    private static boolean isNemesis(Event event) {
+        Edn process = event.process();
+        return process != null
+                && !(process instanceof Edn.Num)
+                && event.typeKeyword().equals(":info")
+                && Function.of(event.functionName()) == null
+                && !event.functionName().equals("transfer");
+    }
+
+    private Edn newProcess(Event event) {
+        return new Edn.Num(processes++, event.place().line(), event.place().column());
+    }
+
+    private static Event of(@Nullable Edn process, Event event) {
+        return new Event(
+                process,
+                event.type(),
+                event.function(),
+                event.value(),
+                event.error(),
+                event.fields(),
+                event.place());
+    }
+
+    private Event invocation(Event result) {
+        Edn place = result.place();
+        Function function = Function.of(result.functionName());
+        boolean answer = function != null
+                && function != Function.TRANSACTION
+                && function.answers()
+                && !tuples
+                && !TransactionSyntax.matches(result.value());
+        return new Event(
+                result.process(),
+                new Edn.Word(":invoke", place.line(), place.column()),
+                result.function(),
+                answer ? null : result.value(),
+                null,
+                result.fields(),
+                place);
+    }
+
+    /** Ends the only open operation, or the only one that fits. A guess could make up an order of real time. */
+    private void end(Event event) {
+        List<Event> fitting = open.size() == 1
+                ? open
+                : open.stream().filter(one -> fits(one, event)).limit(2).toList();
+        if (fitting.size() == 1) {
+            Event invocation = fitting.get(0);
+            open.remove(invocation);
+            next.take(of(invocation.process(), event));
+            return;
+        }
+        findings.add(
+                event.place(),
+                fitting.isEmpty()
+                        ? "this ends no open operation; expected its :invoke before, and :process in both"
+                        : "this may end the operation of line "
+                                + fitting.get(0).place().line()
+                                + " or that of line " + fitting.get(1).place().line()
+                                + "; expected :process in every event");
+        next.missed();
+    }
+
+    private static boolean fits(Event invocation, Event end) {
+        return invocation.functionName().equals(end.functionName())
+                && fits(invocation.more(":key"), end.more(":key"))
+                && fits(invocation.value(), end.value());
+    }
+
+    /** Whether an answer repeats what was asked. Nil matches any value. */
+    private static boolean fits(@Nullable Edn asked, @Nullable Edn answered) {
+        if (asked == null
+                || answered == null
+                || asked instanceof Edn.Nil
+                || answered instanceof Edn.Nil) {
+            return true;
+        }
+        if (asked instanceof Edn.Vec some && answered instanceof Edn.Vec all) {
+            boolean fits = some.items().size() <= all.items().size();
+            for (int i = 0; fits && i < some.items().size(); i++) {
+                fits = fits(some.items().get(i), all.items().get(i));
+            }
+            return fits;
+        }
+        return asked.canonical().equals(answered.canonical());
+    }
+
+    @Override
+    public void missed() {
+        next.missed();
+    }
+
+    @Override
+    public boolean enough() {
+        return next.enough();
+    }
+}

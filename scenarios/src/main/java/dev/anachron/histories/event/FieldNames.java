@@ -1,0 +1,140 @@
+package dev.anachron.histories.event;
+
+import dev.anachron.text.Nearest;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds misspelt fields. Tools add fields of their own, so a name only counts as misspelt if it is similar to a
+ * field that the same event lacks, or begins like it. Each name is reported once.
+ */
+public final class FieldNames {
+    /** Events with ever new names must not fill the memory. */
+    private static final int REMEMBERED = 1 << 10;
+
+    private static final String NONE = "";
+
+    /** Without these fields nothing can be read, so a shorter or longer name is hardly a tool's own field. */
+    private static final List<String> REQUIRED =
+            List.of("type", "process", "outcome", "invokedNanos");
+
+    /** The fields without which a history would be misread. */
+    private final List<String> essential;
+
+    private final List<String> all;
+    private final Findings findings;
+    private final Map<String, String> similar = new HashMap<>();
+    private final Set<String> reported = new HashSet<>();
+
+    private FieldNames(List<String> essential, List<String> others, Findings findings) {
+        this.essential = essential;
+        this.all = Stream.concat(essential.stream(), others.stream()).toList();
+        this.findings = findings;
+    }
+
+    /** For Jepsen's events. */
+    public static FieldNames ofEvents(Findings findings) {
+        return new FieldNames(
+                List.of("process", "type", "f", "value", "key", "index"),
+                List.of("time", "error", "final?", "token", "returned"),
+                findings);
+    }
+
+    /** For {@code history.jsonl}. */
+    public static FieldNames ofOperations(Findings findings) {
+        return new FieldNames(
+                List.of(
+                        "client",
+                        "process",
+                        "f",
+                        "key",
+                        "argument",
+                        "invokedNanos",
+                        "returnedNanos",
+                        "outcome",
+                        "value",
+                        "token"),
+                List.of("version", "position", "servedBy", "leaderless", "lastFaultNanos"),
+                findings);
+    }
+
+    /**
+     * The essential field that a name misspells, which is a problem; null for none. Any other misspelt field gets a
+     * note.
+     *
+     * @param has whether the event has a field
+     * @param mark what the file has before a name: a colon in EDN
+     */
+    public @Nullable String meant(String name, Predicate<String> has, String mark, int line, IntSupplier column) {
+        String meant = similar.get(name);
+        if (meant == null) {
+            meant = similar(name);
+            if (similar.size() < REMEMBERED) {
+                similar.put(name, meant);
+            }
+        }
+        boolean partial = meant.equals(NONE) || has.test(meant);
+        if (partial) {
+            meant = missingWithSameBeginning(name, has);
+        }
+        if (meant == null) {
+            return null;
+        }
+        String question = "; did you mean '" + mark + meant + "'?";
+        boolean refused = partial
+                ? REQUIRED.contains(meant)
+                : essential.contains(meant) && !isOwnField(name, meant);
+        if (reported.add(name)) {
+            if (refused) {
+                findings.add(
+                        line, column.getAsInt(), "unknown field '" + mark + name + "'" + question);
+            } else {
+                findings.note("The field '" + mark + name + "' in line " + line + " is ignored"
+                        + question);
+            }
+        }
+        return refused ? meant : null;
+    }
+
+    private @Nullable String missingWithSameBeginning(String name, Predicate<String> has) {
+        if (all.contains(name) || name.equals("keys")) {
+            return null;
+        }
+        for (String field : all) {
+            if (beginAlike(name, field) && !has.test(field)) {
+                return field;
+            }
+        }
+        return null;
+    }
+
+    /** Whether a name is the beginning of a field, or begins with it. Too many words begin with {@code f}. */
+    static boolean beginAlike(String name, String field) {
+        if (field.equals("f")) {
+            return Stream.of("fn", "fun", "f-", "f_").anyMatch(name::startsWith);
+        }
+        int common = Math.min(name.length(), field.length());
+        return common > 0 && name.regionMatches(true, 0, field, 0, common);
+    }
+
+    private String similar(String name) {
+        if (all.contains(name) || name.equals("keys")) {
+            return NONE;
+        }
+        String nearest =
+                Nearest.of(name, all.stream().filter(one -> one.length() > 1).toList());
+        return name.equals("F") ? "f" : nearest == null ? NONE : nearest;
+    }
+
+    /** Most histories have no key, index or token, and {@code :pkey} or {@code :tokens} may be something else. */
+    private static boolean isOwnField(String name, String meant) {
+        return List.of("key", "index", "token").contains(meant) && name.contains(meant);
+    }
+}

@@ -1,0 +1,110 @@
+package dev.anachron.histories.event;
+
+import dev.anachron.base.SimTime;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives times to the events of a history, which come in their order. {@code :time} may contradict it: until 2020,
+ * Jepsen read the clock before it ordered the events, and some tests write 0 or -1 for every event. The times are
+ * used if they contradict the order by a few milliseconds at most.
+ */
+public final class Moments {
+    /** The greatest step back in time. With more, the times would not show how old a read was. */
+    public static final long TOLERATED_NANOS = SimTime.millis(10);
+
+    private long[] times = new long[1 << 10];
+    private int events;
+
+    /**
+     * Whether Anachron wrote the history. Then events with equal times happened at the same time.
+     */
+    private boolean exact;
+
+    private @Nullable String remark;
+
+    /** Adds an event and returns its number. */
+    public int take(Event event, long nanos) {
+        if (events == times.length) {
+            times = Arrays.copyOf(times, 2 * events);
+        }
+        times[events] = nanos;
+        exact |= event.more(":client") != null;
+        return events++;
+    }
+
+    public int size() {
+        return events;
+    }
+
+    /** Decides the times, once, after the last event. */
+    public void settle() {
+        times = moments();
+    }
+
+    public long at(int event) {
+        return times[event];
+    }
+
+    /** The time of something that the file has before this event: its own if that can be used. */
+    long between(int event, long ownNanos) {
+        if (remark == null && ownNanos != Recorded.UNKNOWN) {
+            return ownNanos;
+        }
+        return events == 0 ? 0 : times[Math.min(event, events - 1)];
+    }
+
+    /** Sets the times of all operations. */
+    void settle(List<Recorded> operations) {
+        settle();
+        for (Recorded one : operations) {
+            one.invokedNanos = at((int) one.invokedNanos);
+            if (one.returnedNanos != SimTime.NEVER) {
+                one.returnedNanos = at((int) one.returnedNanos);
+            }
+        }
+    }
+
+    /** The time of each event: that of the file if it can be used, otherwise one millisecond per event. */
+    private long[] moments() {
+        long[] moments = Arrays.copyOf(times, events);
+        remark = whyNot(moments);
+        if (remark != null) {
+            for (int i = 0; i < events; i++) {
+                moments[i] = SimTime.millis(i);
+            }
+            return moments;
+        }
+        for (int i = 1; i < events; i++) {
+            moments[i] = Math.max(moments[i], moments[i - 1] + (exact ? 0 : 1));
+        }
+        return moments;
+    }
+
+    private static @Nullable String whyNot(long[] moments) {
+        int unknown = 0;
+        long latest = 0;
+        long back = 0;
+        for (long nanos : moments) {
+            unknown += nanos == Recorded.UNKNOWN ? 1 : 0;
+            back = Math.max(back, latest - nanos);
+            latest = Math.max(latest, nanos);
+        }
+        if (unknown == moments.length) {
+            return "It does not say when";
+        } else if (unknown > 0) {
+            return "It does not say of every event when";
+        } else if (back > TOLERATED_NANOS) {
+            return "Its times cannot be used, since they go back by " + SimTime.span(back);
+        }
+        return moments.length > 1 && moments[0] == latest && back == 0
+                ? "Its times are all the same"
+                : null;
+    }
+
+    /** The reason why the times of the file are not used; null if they are. */
+    public @Nullable String remark() {
+        return remark;
+    }
+}

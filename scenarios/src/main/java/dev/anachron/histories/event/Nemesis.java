@@ -1,0 +1,170 @@
+package dev.anachron.histories.event;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.trace.FaultType;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Finds the faults in the events of a nemesis. A fault lasts from the call that begins it until its end is completed. */
+public final class Nemesis {
+    private final List<Seen> events = new ArrayList<>();
+
+    /** @param place the number of clients' events before it */
+    private record Seen(Event event, long nanos, int place) {}
+
+    /** @param left the nodes at which it has not ended yet */
+    private record Open(int number, NemesisOperation began, FaultType type, Set<String> left) {}
+
+    public void take(Event event, long nanos, int place) {
+        events.add(new Seen(event, nanos, place));
+    }
+
+    /** The faults; one that never ends lasts until {@link SimTime#NEVER}. */
+    public List<FaultReport> faults(Moments moments) {
+        List<NemesisOperation> operations = operations(moments);
+        Set<String> servers = servers(operations);
+        List<FaultReport> faults = new ArrayList<>();
+        List<Open> open = new ArrayList<>();
+        for (NemesisOperation one : operations) {
+            boolean server = one.type() == FaultType.OTHER
+                    && servers.contains(one.subject())
+                    && (one.saysBegin() || one.words().contains("stop"));
+            FaultType type = server ? FaultType.CRASH : one.type();
+            if (!(server ? one.saysBegin() : one.saysEnd())) {
+                boolean lasts =
+                        one.saysBegin() || type != FaultType.OTHER || isEnded(one, operations);
+                Open fault = new Open(faults.size(), one, type, one.value().nodes());
+                faults.add(report(fault, lasts ? SimTime.NEVER : one.toNanos()));
+                if (lasts) {
+                    open.add(fault);
+                }
+                continue;
+            }
+            List<Open> meant = meant(one, type, open);
+            if (meant.isEmpty() && one.words().contains("restart")) {
+                faults.add(report(
+                        new Open(faults.size(), one, FaultType.RESTART, Set.of()), one.toNanos()));
+            }
+            for (Open fault : ended(one, meant)) {
+                faults.set(fault.number(), report(fault, one.toNanos()));
+                open.remove(fault);
+            }
+        }
+        return faults;
+    }
+
+    private List<NemesisOperation> operations(Moments moments) {
+        List<NemesisOperation> operations = new ArrayList<>();
+        NemesisOperation called = null;
+        for (Seen seen : events) {
+            NemesisOperation next =
+                    NemesisOperation.of(seen.event(), moments.between(seen.place(), seen.nanos()));
+            if (called != null && called.isCompletedBy(next)) {
+                operations.set(operations.size() - 1, called.completed(next));
+                called = null;
+            } else {
+                operations.add(next);
+                called = next;
+            }
+            if (seen.event().typeKeyword().equals(":fail")) {
+                operations.remove(operations.size() - 1);
+                called = null;
+            }
+        }
+        operations.removeIf(one ->
+                one.value().isRefusal() || one.words().isEmpty() || one.words().contains("check"));
+        return operations;
+    }
+
+    /**
+     * The subjects whose {@code start} starts a server and not a fault: {@code :start} after {@code :kill}, and
+     * {@code :start-node} after {@code :stop-node}.
+     */
+    private static Set<String> servers(List<NemesisOperation> operations) {
+        Set<String> stopped = operations.stream()
+                .filter(NemesisOperation::saysEnd)
+                .map(NemesisOperation::subject)
+                .collect(Collectors.toSet());
+        boolean bareStop = operations.stream().anyMatch(one -> one.words().equals(List.of("stop")));
+        Set<String> down = new HashSet<>();
+        Set<String> started = new HashSet<>();
+        Set<String> servers = new HashSet<>();
+        for (NemesisOperation one : operations) {
+            String subject = one.subject();
+            if (one.type() == FaultType.CRASH && !one.saysBegin() && !one.saysEnd()) {
+                down.add(String.join(" ", one.words().subList(1, one.words().size())));
+                if (!bareStop) {
+                    servers.add("");
+                }
+            } else if (one.words().contains("stop") && !one.value().nodes().isEmpty()) {
+                down.add(subject);
+            } else if (one.saysBegin()
+                    && !subject.isEmpty()
+                    && started.add(subject)
+                    && down.contains(subject)) {
+                servers.add(subject);
+            }
+        }
+        down.stream().filter(subject -> !stopped.contains(subject)).forEach(servers::add);
+        return servers;
+    }
+
+    private static boolean isEnded(NemesisOperation one, List<NemesisOperation> operations) {
+        return operations.stream()
+                .anyMatch(other -> other.saysEnd() && other.subject().equals(one.subject()));
+    }
+
+    /** The open faults that an ending operation is about. */
+    private static List<Open> meant(NemesisOperation end, FaultType type, List<Open> open) {
+        List<Open> ofType = open.stream()
+                .filter(fault -> type == FaultType.OTHER || fault.type() == type)
+                .toList();
+        String subject = end.subject();
+        List<Open> named = ofType.stream()
+                .filter(fault -> fault.began().subject().equals(subject)
+                        || (!end.isSimulated() && fault.began().subject().endsWith(" " + subject)))
+                .toList();
+        if (type == FaultType.PARTITION || (named.isEmpty() && type != FaultType.OTHER)) {
+            return ofType;
+        }
+        if (!named.isEmpty()) {
+            return named;
+        }
+        return end.words().contains("heal")
+                        && open.stream().anyMatch(fault -> fault.type() == FaultType.PARTITION)
+                ? meant(end, FaultType.PARTITION, open)
+                : subject.isEmpty() ? ofType : List.of();
+    }
+
+    /** An end that names some of the affected nodes is only about these. */
+    private static List<Open> ended(NemesisOperation end, List<Open> meant) {
+        Set<String> nodes = end.value().nodes();
+        if (meant.stream().allMatch(fault -> Collections.disjoint(fault.left(), nodes))) {
+            return meant;
+        }
+        meant.forEach(fault -> fault.left().removeAll(nodes));
+        return meant.stream().filter(fault -> fault.left().isEmpty()).toList();
+    }
+
+    private static FaultReport report(Open fault, long untilNanos) {
+        long atNanos = fault.began().fromNanos();
+        return new FaultReport(
+                atNanos,
+                Math.max(atNanos, untilNanos),
+                fault.began().text(),
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                List.of(),
+                fault.number(),
+                fault.number(),
+                fault.type());
+    }
+}

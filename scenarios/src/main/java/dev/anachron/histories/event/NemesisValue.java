@@ -1,0 +1,140 @@
+package dev.anachron.histories.event;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.edn.EdnReader;
+
+import dev.anachron.text.Characters;
+import dev.anachron.text.MalformedException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the values that {@code jepsen.nemesis} writes: grudges, results by node, and targets. */
+final class NemesisValue {
+    private static final String OLD_GRUDGE = "Cut off ";
+    private static final int LONGEST = 80;
+
+    private final @Nullable Edn value;
+
+    NemesisValue(@Nullable Edn value) {
+        this.value = value instanceof Edn.Nil ? null : value;
+    }
+
+    /** The value as text, without quotation marks; empty for none. */
+    String name() {
+        return value == null ? "" : value.name();
+    }
+
+    /** Whether the nemesis answered that it did nothing. */
+    boolean isRefusal() {
+        return name().equals("no-target") || name().startsWith("nemesis already disrupting");
+    }
+
+    /** The nodes that it lists without results. */
+    List<String> targets() {
+        List<Edn> items = value instanceof Edn.Str ? List.of(value) : items(value);
+        return items.stream()
+                        .allMatch(one -> !(one instanceof Edn.Fields)
+                                && !isCollection(one)
+                                && !one.name().contains(" "))
+                ? items.stream().map(Edn::name).toList()
+                : List.of();
+    }
+
+    SortedSet<String> nodes() {
+        return new TreeSet<>(value instanceof Edn.Fields map ? byNode(map).keySet() : targets());
+    }
+
+    /** The first word of each node's result, as in {@code {"n1" [:killed "java"]}}. */
+    List<String> results() {
+        return value instanceof Edn.Fields map
+                ? byNode(map).values().stream()
+                        .map(one -> items(one).stream().findFirst().orElse(one).name())
+                        .toList()
+                : List.of();
+    }
+
+    /** By node, the nodes whose messages it drops; empty if the value is no grudge. */
+    SortedMap<String, SortedSet<String>> grudge() {
+        List<Edn> items = items(value);
+        Edn marked = items.size() == 2 && items.get(0).name().equals("isolated")
+                ? items.get(1)
+                : oldGrudge();
+        SortedMap<String, SortedSet<String>> grudge = new TreeMap<>();
+        if ((marked == null ? value : marked) instanceof Edn.Fields map
+                && byNode(map).values().stream().allMatch(NemesisValue::isCollection)) {
+            byNode(map)
+                    .forEach((node, others) -> grudge.put(
+                            node,
+                            new TreeSet<>(items(others).stream().map(Edn::name).toList())));
+        }
+        return marked != null || grudge.values().stream().allMatch(grudge.keySet()::containsAll)
+                ? grudge
+                : new TreeMap<>();
+    }
+
+    private @Nullable Edn oldGrudge() {
+        try {
+            return name().startsWith(OLD_GRUDGE)
+                    ? new EdnReader(
+                                    Characters.of(name().substring(OLD_GRUDGE.length()), 1, 1),
+                                    false)
+                            .next()
+                    : null;
+        } catch (IOException | MalformedException e) {
+            return null; // shown as it is
+        }
+    }
+
+    /** {@code n1 n2 | n3}, {@code n1 n2}, or the value as it is. */
+    String text() {
+        SortedMap<String, SortedSet<String>> grudge = grudge();
+        if (!grudge.isEmpty()) {
+            return sides(grudge);
+        }
+        String text = nodes().isEmpty() ? name() : String.join(" ", nodes());
+        return text.codePointCount(0, text.length()) <= LONGEST
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, LONGEST)) + "…";
+    }
+
+    private static String sides(SortedMap<String, SortedSet<String>> grudge) {
+        Map<Set<String>, List<String>> sides = new LinkedHashMap<>();
+        grudge.forEach((node, dropped) ->
+                sides.computeIfAbsent(dropped, unused -> new ArrayList<>()).add(node));
+        boolean complete = sides.entrySet().stream()
+                .allMatch(side -> grudge.keySet().containsAll(side.getKey())
+                        && side.getKey().size() + side.getValue().size() == grudge.size());
+        return sides.entrySet().stream()
+                .filter(side -> !side.getKey().isEmpty())
+                .map(side -> String.join(" ", side.getValue())
+                        + (complete ? "" : " cut from " + String.join(" ", side.getKey())))
+                .collect(Collectors.joining(complete ? " | " : ", "));
+    }
+
+    private static SortedMap<String, Edn> byNode(Edn.Fields map) {
+        SortedMap<String, Edn> byNode = new TreeMap<>();
+        for (int i = 0; i < map.entries().size(); i += 2) {
+            byNode.put(map.entries().get(i).name(), map.entries().get(i + 1));
+        }
+        return byNode;
+    }
+
+    private static boolean isCollection(Edn one) {
+        return one instanceof Edn.Vec || one instanceof Edn.Members;
+    }
+
+    private static List<Edn> items(@Nullable Edn one) {
+        return one instanceof Edn.Vec list
+                ? list.items()
+                : one instanceof Edn.Members set ? set.items() : List.of();
+    }
+}

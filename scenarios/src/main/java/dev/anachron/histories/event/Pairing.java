@@ -1,0 +1,231 @@
+package dev.anachron.histories.event;
+import dev.anachron.histories.TimeUnit;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.KnownOrder;
+
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.histories.event.Processes.Client;
+import dev.anachron.history.History.Circumstances;
+import dev.anachron.history.Outcome;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.MalformedException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the completion of each invocation: the next event of the same process. A process has one
+ * operation at a time. It may continue after an {@code :info}, as jepsen.history allows; then the
+ * outcome of the earlier operation stays unknown.
+ */
+public final class Pairing implements Events {
+    public static final List<String> TYPES = List.of(":invoke", ":ok", ":fail", ":info");
+
+    private final Findings findings;
+    private final List<Recorded> operations = new ArrayList<>();
+    private final Processes processes = new Processes();
+    private final Map<Client, Recorded> open = new HashMap<>();
+
+    /** Processes whose current operation is of an unknown kind. */
+    private final Set<Client> strange = new HashSet<>();
+
+    /** Processes that have begun an operation. */
+    private final Set<Client> seen = new HashSet<>();
+
+    private boolean missed;
+
+    private final Set<String> namedOnce = new HashSet<>();
+    private final Moments moments = new Moments();
+    private final Nemesis nemesis = new Nemesis();
+    private long lastFaultNanos = Circumstances.UNKNOWN.lastFaultNanos();
+    private boolean leaderless;
+
+    private final Times times;
+    private final TimeOrder timeOrder;
+
+    public Pairing(@Nullable TimeUnit unit, KnownOrder order, Findings findings) {
+        this.timeOrder = new TimeOrder(order, findings);
+        this.times = new Times(unit, findings);
+        this.findings = findings;
+    }
+
+    /**
+     * The operations in the order of their beginnings. Those without an end may have taken effect.
+     */
+    public List<Recorded> operations() {
+        times.end();
+        timeOrder.end();
+        moments.settle(operations);
+        return operations;
+    }
+
+    /** The recorded faults, after {@link #operations}. */
+    public List<FaultReport> faults() {
+        return nemesis.faults(moments);
+    }
+
+    /** The properties of the whole run, as far as the history has them. */
+    public Circumstances circumstances() {
+        return new Circumstances(
+                leaderless,
+                remark() == null ? lastFaultNanos : Circumstances.UNKNOWN.lastFaultNanos());
+    }
+
+    /** The reason why the times of the file are not used; null if they are. */
+    public @Nullable String remark() {
+        return moments.remark();
+    }
+
+    /** An event could not be read. If another event seems to be missing, this may be the one. */
+    @Override
+    public void missed() {
+        missed = true;
+    }
+
+    @Override
+    public void take(Event event) {
+        MalformedException problem = event.withoutProcess();
+        if (problem != null) {
+            findings.add(problem);
+        }
+        Edn name = event.process();
+        Edn type = present(event.type(), "type", event);
+        if (name == null || problem != null || type == null) {
+            missed = true;
+            return;
+        }
+        String said = ":" + type.name().strip().toLowerCase(Locale.ROOT);
+        Client process = processes.client(name, said);
+        if (process == null) {
+            long nanos = times.nanos(event);
+            nemesis.take(event, nanos, moments.size());
+            if (nanos != Recorded.UNKNOWN) {
+                lastFaultNanos = Math.max(lastFaultNanos, nanos);
+            }
+            return; // the nemesis, or another process that is not a client
+        }
+        if (!TYPES.contains(said)) {
+            findings.add(type, "unknown :type " + type.text() + Nearest.expectation(said, TYPES));
+            missed = true;
+            return;
+        }
+        long nanos = times.nanos(event);
+        timeOrder.take(event, nanos);
+        int place = moments.take(event, nanos);
+        if (said.equals(":invoke")) {
+            invoked(process, event, place);
+        } else {
+            completed(process, said, event, place);
+        }
+    }
+
+    private @Nullable Edn present(@Nullable Edn field, String name, Event event) {
+        if (field == null) {
+            findings.add(event.place(), event.lacks(":" + name));
+        }
+        return field;
+    }
+
+    private void invoked(Client process, Event event, int place) {
+        seen.add(process);
+        boolean unnamed = event.isUnnamedTransaction();
+        Function function = unnamed ? Function.TRANSACTION : function(event);
+        Edn name = unnamed ? event.place() : event.function();
+        if (function == null || name == null) {
+            strange.add(process);
+            return;
+        }
+        Recorded other = open.get(process);
+        if (other != null && !missed) {
+            findings.add(
+                    event.place(),
+                    "process " + process.name() + " invokes :" + function.text() + " while its :"
+                            + other.function.text() + " of line " + other.place.line()
+                            + " is open; expected the end of that first");
+            return;
+        }
+        if (function.needsArgument() && event.value() == null) {
+            findings.add(
+                    event.place(),
+                    "this has no :value; expected the argument of the :" + function.text()
+                            + event.hint(":value"));
+        }
+        Recorded operation = new Recorded(process, function, event, name, place);
+        operations.add(operation);
+        leaderless |= event.more(":leaderless") != null;
+        open.put(process, operation);
+    }
+
+    private void completed(Client process, String type, Event event, int place) {
+        Recorded operation = open.remove(process);
+        if (operation == null && (missed || strange.remove(process))) {
+            return;
+        }
+        if (operation == null) {
+            findings.add(
+                    event.place(),
+                    "process " + process.name() + " ends with " + type
+                            + " what it did not begin; expected its :invoke before"
+                            + (seen.contains(process)
+                                    ? ""
+                                    : ". Was the beginning cut off? Take the whole file"));
+            return;
+        }
+        Function function = event.function() == null ? operation.function : function(event);
+        if (function != null && function != operation.function) {
+            findings.add(
+                    event.place(),
+                    "process " + process.name() + " ends a :" + function.text() + ", but began a :"
+                            + operation.function.text() + " in line " + operation.place.line());
+        }
+        operation.outcome = outcome(type);
+        operation.returnedNanos = place;
+        operation.result = event.value();
+        operation.error = event.error();
+        if (operation.outcome == Outcome.OK
+                && operation.function.answers()
+                && event.value() == null) {
+            findings.add(
+                    event.place(),
+                    "this has no :value; expected the result of the :" + operation.function.text()
+                            + event.hint(":value"));
+        }
+        operation.last |= Recorded.last(event);
+        operation.returned = event.more(":returned");
+        operation.answeredKey = event.more(":key");
+        operation.version = event.more(":version");
+        operation.node = event.node() == null ? operation.node : event.node();
+    }
+
+    private static Outcome outcome(String type) {
+        return switch (type) {
+            case ":ok" -> Outcome.OK;
+            case ":fail" -> Outcome.FAIL;
+            default -> Outcome.INFO;
+        };
+    }
+
+    private @Nullable Function function(Event event) {
+        Edn name = present(event.function(), "f", event);
+        if (name == null) {
+            return null;
+        }
+        Function function = Function.of(name.name());
+        if (function == null && namedOnce.add(name.name())) {
+            String other = Function.ofOthers(name.name());
+            findings.add(
+                    name,
+                    other != null
+                            ? other
+                            : "unknown :f " + name.text()
+                                    + Nearest.expectation(name.name(), Function.names()));
+        }
+        return function;
+    }
+}

@@ -1,0 +1,57 @@
+package dev.anachron.histories.event;
+import dev.anachron.histories.edn.Edn;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Separates clients from the other processes of a history. Jepsen's clients have numbers, and its
+ * nemesis has a keyword. In histories from other tools, clients may have names. There, every
+ * process that begins an operation is a client.
+ */
+public final class Processes {
+    /** The first number for clients that have names, or numbers that are too large. */
+    private static final int OWN = 1 << 30;
+
+    private final Map<String, Client> named = new HashMap<>();
+    /** One object for each client, since a history has few of them. */
+    private final Map<Integer, Client> numbered = new HashMap<>();
+
+    /**
+     * A client, which has one operation at a time.
+     *
+     * @param number its unique number
+     * @param name its name in the history
+     */
+    public record Client(int number, String name) {
+        /** The name in reports. */
+        public String text() {
+            return number < OWN ? "p" + name : name;
+        }
+    }
+
+    /** The client of an event; null if the process is not a client. */
+    public @Nullable Client client(Edn process, String type) {
+        if (process instanceof Edn.Num number && number.number() >= 0 && number.number() < OWN) {
+            return client((int) number.number());
+        }
+        String name = process.name();
+        if (name.matches("0|[1-9]\\d{0,8}")) {
+            return client(Integer.parseInt(name));
+        }
+        if (name.startsWith("nemesis")) {
+            return null;
+        }
+        Client known = named.get(name);
+        if (known == null && !type.equals(":info")) {
+            known = new Client(OWN + named.size(), name);
+            named.put(name, known);
+        }
+        return known;
+    }
+
+    private Client client(int number) {
+        return numbered.computeIfAbsent(number, own -> new Client(own, Integer.toString(own)));
+    }
+}

@@ -1,0 +1,68 @@
+package dev.anachron.histories.event;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.edn.Edn;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.histories.event.Processes.Client;
+import dev.anachron.history.Outcome;
+
+import org.jspecify.annotations.Nullable;
+
+/** An operation as recorded in a history, before its terms are interpreted. */
+public final class Recorded {
+    /** Represents a number that the history does not have. */
+    public static final long UNKNOWN = -1;
+
+    public final Client process;
+    public Function function;
+    /** The place of its name. */
+    public final Edn place;
+    /** The argument; nil for none. */
+    public final Edn argument;
+    /** The key in Porcupine's format. */
+    public final @Nullable Edn key;
+    /** Whether it is a read after all other operations, when the store has had time to converge. */
+    public boolean last;
+
+    /** The key in the end of an operation in Porcupine's format. */
+    public @Nullable Edn answeredKey;
+
+    public final @Nullable Edn token;
+    /** The client to whose session it belongs, if the history has it. */
+    public final @Nullable Edn client;
+    /** The version of the value in the answer. */
+    public @Nullable Edn version;
+    /** The node that answered. */
+    public @Nullable String node;
+
+    /** The position of its beginning among all events; later the time of that. */
+    public long invokedNanos;
+    /** The position of its end among all events; later the time of that. */
+    public long returnedNanos = SimTime.NEVER;
+
+    public Outcome outcome = Outcome.INFO;
+
+    public @Nullable Edn result;
+    /** The result of an addition, or {@code false} for a condition that was not met. */
+    public @Nullable Edn returned;
+    /** The reason for its failure. */
+    public @Nullable String error;
+
+    Recorded(Client process, Function function, Event event, Edn place, long invoked) {
+        this.process = process;
+        this.function = function;
+        this.place = place;
+        this.argument =
+                event.value() == null ? new Edn.Nil(place.line(), place.column()) : event.value();
+        this.key = event.more(":key");
+        this.token = event.more(":token");
+        this.client = event.more(":client");
+        this.node = event.node();
+        this.last = last(event);
+        this.invokedNanos = invoked;
+    }
+
+    static boolean last(Event event) {
+        return event.more(":final?") instanceof Edn.Word word && word.word().equals("true");
+    }
+}

@@ -1,0 +1,72 @@
+package dev.anachron.histories.event;
+import dev.anachron.histories.TimeUnit;
+import dev.anachron.histories.edn.Edn;
+
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the {@code :time} of events into nanoseconds, and notes the unit that it took. */
+public final class Times {
+    /** The note about a unit for a history without {@code :time}. */
+    public static final String UNUSED = "It has no :time, so --time-unit has no effect.";
+
+    private static final Pattern FRACTION = Pattern.compile("\\d+\\.\\d+");
+
+    private final @Nullable TimeUnit asked;
+    private final Findings findings;
+    private boolean any;
+    private boolean tooLate;
+
+    /**
+     * Prepares the conversion.
+     *
+     * @param asked the unit that the user named; null for Jepsen's nanoseconds
+     */
+    public Times(@Nullable TimeUnit asked, Findings findings) {
+        this.asked = asked;
+        this.findings = findings;
+    }
+
+    /** The time of an event; {@link Recorded#UNKNOWN} if it has none. */
+    public long nanos(Event event) {
+        long whole = event.number(":time");
+        Edn time = event.more(":time");
+        boolean fraction =
+                time instanceof Edn.Word word && FRACTION.matcher(word.word()).matches();
+        if (time == null || (whole == Recorded.UNKNOWN && !fraction)) {
+            return Recorded.UNKNOWN;
+        }
+        if (asked == null && fraction) {
+            findings.note(
+                    "Its times have fractions, so they are not nanoseconds; --time-unit names their unit.");
+        } else if (!any && asked != null) {
+            findings.note("Its times are taken as " + asked.title() + ".");
+        } else if (!any && event.more(":client") == null) {
+            findings.note("Its times are taken as nanoseconds; --time-unit names another unit.");
+        }
+        any = true;
+        if (asked == null) {
+            return whole;
+        }
+        BigDecimal nanos = new BigDecimal(time.name()).movePointRight(asked.exponent());
+        if (nanos.toBigInteger().bitLength() < Long.SIZE - 1) {
+            return nanos.longValue();
+        }
+        if (!tooLate) {
+            findings.add(
+                    time,
+                    time.name() + " " + asked.title()
+                            + " are more than 146 years; expected a smaller --time-unit");
+        }
+        tooLate = true;
+        return Recorded.UNKNOWN;
+    }
+
+    /** Notes an option without effect, after the last event. */
+    public void end() {
+        if (asked != null && !any) {
+            findings.note(UNUSED);
+        }
+    }
+}

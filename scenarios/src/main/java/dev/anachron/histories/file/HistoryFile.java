@@ -1,0 +1,276 @@
+package dev.anachron.histories.file;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.event.Events;
+import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.operation.UnorderedQueue;
+import dev.anachron.histories.event.Findings;
+import dev.anachron.histories.format.EdnHistory;
+import dev.anachron.histories.operation.Translation;
+import dev.anachron.histories.event.Times;
+import dev.anachron.histories.IllFormedHistoryException;
+import dev.anachron.histories.operation.Beginning;
+import dev.anachron.histories.ObjectType;
+import dev.anachron.histories.edn.Values;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.format.Recognition;
+import dev.anachron.histories.format.LogHistory;
+import dev.anachron.histories.ReadHistory;
+import dev.anachron.histories.TimeUnit;
+import dev.anachron.histories.Format;
+import dev.anachron.histories.format.JsonHistory;
+import dev.anachron.histories.event.Recorded;
+import dev.anachron.histories.event.Pairing;
+import dev.anachron.histories.edn.EdnReader;
+
+import dev.anachron.check.lost.NothingLost;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.text.SavedText;
+import dev.anachron.text.Characters;
+import dev.anachron.text.MalformedException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a file as a history. It recognises the format, and reports errors with their places. */
+public final class HistoryFile {
+    private final Rereadable file;
+    private Findings findings;
+    private final As as;
+
+    /**
+     * The user's statements about a file.
+     *
+     * @param initial the initial value of all objects, in EDN; null for none
+     * @param timeUnit the unit of {@code :time}; null if the user named none
+     */
+    public record As(
+            Format format,
+            ObjectType type,
+            @Nullable String initial,
+            @Nullable TimeUnit timeUnit) {
+        /** Statements without a unit of time. */
+        public As(Format format, ObjectType type, @Nullable String initial) {
+            this(format, type, initial, null);
+        }
+
+        /** No statements: the content decides. */
+        public static final As IT_SAYS = new As(Format.AUTO, ObjectType.AUTO, null);
+    }
+
+    private HistoryFile(Rereadable file, As as) {
+        this.file = file;
+        this.as = as;
+        this.findings = new Findings(file.name());
+    }
+
+    /**
+     * Reads a history.
+     *
+     * @throws IllFormedHistoryException if it cannot be checked
+     */
+    public static ReadHistory read(Path path, As as) throws IllFormedHistoryException {
+        return read(new Rereadable(path), as);
+    }
+
+    /** Reads a history from a file or pipe that may have been read before. */
+    public static ReadHistory read(Rereadable file, As as) throws IllFormedHistoryException {
+        return new HistoryFile(file, as).read();
+    }
+
+    private ReadHistory read() throws IllFormedHistoryException {
+        try (InputStream in = Unpacked.of(file)) {
+            return read(Recognition.of(Unpacked.beginning(in), as.format()), in);
+        } catch (MalformedException e) {
+            findings.add(e);
+        } catch (ZipException | EOFException e) {
+            findings.add(0, 0, "is compressed by gzip, and damaged or cut off");
+        } catch (IOException e) {
+            findings.add(0, 0, SavedText.reason(file.name(), e));
+        }
+        findings.throwIfAny();
+        throw new AssertionError("nothing was read, and nothing was wrong");
+    }
+
+    private ReadHistory read(Recognition recognised, InputStream in)
+            throws IOException, MalformedException, IllFormedHistoryException {
+        if (recognised.layout() == Recognition.Layout.OPERATIONS) {
+            JsonHistory json = JsonHistory.of(as.type());
+            json.read(new Characters(in), findings);
+            if (as.timeUnit() != null) {
+                findings.note(Times.UNUSED);
+            }
+            return settled(
+                    recognised.format(),
+                    as.type(),
+                    false,
+                    null,
+                    new History(json.operations(), json.circumstances()),
+                    json.lines(),
+                    null,
+                    KnownOrder.ALL,
+                    List.of());
+        }
+        if (recognised.layout() == Recognition.Layout.PLUME) {
+            throw new MalformedException(
+                    1,
+                    1,
+                    "Plume's text does not say when anything happened, so only isolation levels can be"
+                            + " judged; expected --level with one of them, or none");
+        }
+        EventFile events = new EventFile(file, recognised.layout());
+        Pairing pairing = new Pairing(as.timeUnit(), events.order(), findings);
+        events.readInto(pairing, findings);
+        if (events.otherOrder()) {
+            findings = new Findings(file.name());
+            pairing = new Pairing(as.timeUnit(), events.order(), findings);
+            events.sortInto(pairing, findings);
+        }
+        findings.throwIfAny();
+        List<Recorded> recorded = pairing.operations();
+        Translation translation = new Translation(recorded, as.type(), initial(as), findings);
+        translation.translate();
+        ReadHistory read = settled(
+                recognised.format(),
+                translation.type(),
+                translation.versioned(),
+                pairing.remark(),
+                new History(translation.operations(), pairing.circumstances()),
+                translation.lines(),
+                converging(recorded, translation),
+                events.order(),
+                pairing.faults());
+        return translation.addsByWriting() ? read.inOrder() : read;
+    }
+
+    /** Reads the events of a layout that consists of events. */
+    static void readInto(
+            Events events, Recognition.Layout layout, Characters characters, Findings findings)
+            throws IOException {
+        try {
+            switch (layout) {
+                case EDN -> new EdnHistory(characters, false, findings).readInto(events);
+                case JSON -> new EdnHistory(characters, true, findings).readInto(events);
+                case LINES -> new LogHistory(characters, false, findings).readInto(events);
+                case LOG -> new LogHistory(characters, true, findings).readInto(events);
+                case OPERATIONS, PLUME -> throw new AssertionError("read before");
+            }
+        } catch (MalformedException e) {
+            findings.add(e); // the rest cannot be read
+        }
+    }
+
+    /**
+     * The promise of queues and counters in a store that only has to converge, as the history
+     * shows; null for others.
+     */
+    private static @Nullable NothingLost converging(
+            List<Recorded> recorded, Translation translation) {
+        if (translation.type() == ObjectType.UNORDERED_QUEUE) {
+            return UnorderedQueue.nothingLost(translation.queues());
+        }
+        Set<Long> lastReads = recorded.stream()
+                .filter(one -> one.last && one.function == Function.READ)
+                .map(one -> one.invokedNanos)
+                .collect(Collectors.toSet());
+        return lastReads.isEmpty() || translation.type() != ObjectType.COUNTER
+                ? null
+                : NothingLost.ofCounters(lastReads);
+    }
+
+    private ReadHistory settled(
+            Format format,
+            ObjectType type,
+            boolean versioned,
+            @Nullable String remark,
+            History read,
+            List<Integer> lines,
+            @Nullable NothingLost kept,
+            KnownOrder order,
+            List<FaultReport> faults)
+            throws IllFormedHistoryException {
+        List<Operation> operations = read.operations();
+        findings.throwIfAny();
+        if (operations.isEmpty()) {
+            findings.add(1, 1, "this has no operation of a client; expected one at least");
+            findings.throwIfAny();
+        }
+        Beginning beginning = new Beginning(initial(as), type, operations);
+        List<Operation> all = changes(beginning);
+        int before = all.size();
+        operations.forEach(operation -> all.add(beginning.seen(operation, all.size())));
+        List<Integer> allLines = new ArrayList<>(Collections.nCopies(before, 0));
+        allLines.addAll(lines);
+        History history = read.with(all);
+        return new ReadHistory(
+                file.name(),
+                format,
+                type,
+                versioned,
+                remark,
+                history,
+                allLines,
+                kept == null ? NothingLost.ofSets(history) : kept,
+                order,
+                findings.notes(),
+                faults);
+    }
+
+    /** Reads a value of an option, whose errors are not errors of the file. */
+    private interface Reading<T> {
+        @Nullable
+        T read() throws MalformedException;
+    }
+
+    private List<Operation> changes(Beginning beginning) throws IllFormedHistoryException {
+        return Objects.requireNonNull(ofOption(as, beginning::changes));
+    }
+
+    /** The initial value of all objects, from the option. */
+    static @Nullable Edn initial(As as) throws IllFormedHistoryException {
+        String said = as.initial();
+        return said == null ? null : ofOption(as, () -> onlyValue(said));
+    }
+
+    /** Refuses an initial value that is no number, for objects that only have numbers. */
+    static void numbers(As as, Edn initial) throws IllFormedHistoryException {
+        ofOption(as, () -> Values.number(initial));
+    }
+
+    private static <T> @Nullable T ofOption(As as, Reading<T> reading)
+            throws IllFormedHistoryException {
+        try {
+            return reading.read();
+        } catch (MalformedException e) {
+            Findings option = new Findings("--initial " + as.initial());
+            option.add(0, 0, e.what());
+            option.throwIfAny();
+            throw new AssertionError("there was something wrong", e);
+        }
+    }
+
+    private static Edn onlyValue(String text) throws MalformedException {
+        try {
+            EdnReader reader = new EdnReader(Characters.of(text, 1, 1), false);
+            Edn value = reader.next();
+            Edn more = value == null ? null : reader.next();
+            if (value == null || more != null) {
+                throw new MalformedException(
+                        1, 1, value == null ? "expected a value" : "expected one value only");
+            }
+            return value;
+        } catch (IOException e) {
+            throw new AssertionError("a text in memory cannot be read", e);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.anachron.histories.file;
+import dev.anachron.histories.transaction.TransactionEvents;
+import dev.anachron.histories.format.PlumeHistory;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.format.Recognition;
+import dev.anachron.histories.Format;
+import dev.anachron.histories.IllFormedHistoryException;
+import dev.anachron.histories.Workload;
+import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.TransactionRecords;
+import dev.anachron.histories.event.Findings;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.txn.Transactions;
+import dev.anachron.text.Characters;
+import dev.anachron.text.MalformedException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a file as a history of transactions. */
+public final class TransactionFile {
+    private TransactionFile() {}
+
+    /** Which histories are read as transactions although each of these has a single operation. */
+    public enum Single {
+        NONE,
+        /** Those without {@code :f}, which only Elle reads. */
+        UNNAMED,
+        ALL;
+
+        boolean includes(boolean unnamed) {
+            return this == ALL || (this == UNNAMED && unnamed);
+        }
+    }
+
+    /**
+     * Reads a history of transactions; null if the file has none or cannot be read. In this case
+     * {@link HistoryFile} finds the reason.
+     *
+     * @param single whether to read single operations as transactions, too
+     * @throws IllFormedHistoryException if it has transactions and cannot be checked
+     */
+    public static @Nullable ReadTransactions read(
+            Path path, HistoryFile.As as, @Nullable Workload asked, boolean single)
+            throws IllFormedHistoryException {
+        return read(new Rereadable(path), as, asked, single ? Single.ALL : Single.NONE);
+    }
+
+    /** Reads transactions from a file or pipe that can be read again afterwards. */
+    public static @Nullable ReadTransactions read(
+            Rereadable file, HistoryFile.As as, @Nullable Workload asked, Single single)
+            throws IllFormedHistoryException {
+        Findings findings = new Findings(file.name());
+        Edn initial = HistoryFile.initial(as);
+        TransactionEvents events;
+        KnownOrder order;
+        Recognition recognised;
+        try (InputStream in = Unpacked.of(file)) {
+            recognised = Recognition.of(Unpacked.beginning(in), as.format());
+            if (recognised.layout() == Recognition.Layout.OPERATIONS) {
+                return null;
+            }
+            if (recognised.layout() == Recognition.Layout.PLUME) {
+                return ofPlume(file, as, new Characters(in), findings);
+            }
+            EventFile source = new EventFile(file, recognised.layout());
+            order = source.order();
+            events = new TransactionEvents(asked, initial, as.timeUnit(), order, findings);
+            source.readInto(events, findings);
+            if (events.workload() != null && source.otherOrder()) {
+                findings = new Findings(file.name());
+                events = new TransactionEvents(asked, initial, as.timeUnit(), order, findings);
+                source.sortInto(events, findings);
+                findings.throwIfAny();
+            }
+        } catch (IOException | MalformedException e) {
+            return null;
+        }
+        if (events.workload() == null) {
+            return null;
+        }
+        Transactions transactions = events.transactions();
+        Workload workload = Objects.requireNonNull(events.workload());
+        boolean operations = workload == Workload.LIST_APPEND || workload == Workload.REGISTERS;
+        if (operations && !events.several() && !single.includes(events.unnamed())) {
+            return null;
+        }
+        if (workload == Workload.LIST_APPEND && as.initial() != null) {
+            findings.add(
+                    1,
+                    1,
+                    "these transactions append to lists, which are empty at first; expected no"
+                            + " --initial");
+        }
+        if (workload == Workload.BANK && initial != null) {
+            HistoryFile.numbers(as, initial);
+        }
+        findings.throwIfAny();
+        return new ReadTransactions(
+                file.name(),
+                recognised.format(),
+                workload,
+                transactions,
+                order,
+                findings.notes(),
+                events.records());
+    }
+
+    private static ReadTransactions ofPlume(
+            Rereadable file, HistoryFile.As as, Characters in, Findings findings)
+            throws IOException, IllFormedHistoryException {
+        Transactions transactions = null;
+        try {
+            transactions = new PlumeHistory(in).read();
+        } catch (MalformedException e) {
+            findings.add(e);
+        }
+        if (as.initial() != null) {
+            findings.add(1, 1, "the initial value is 0 in Plume's text; expected no --initial");
+        }
+        findings.throwIfAny();
+        Transactions read = Objects.requireNonNull(transactions);
+        return new ReadTransactions(
+                file.name(),
+                Format.PLUME,
+                Workload.REGISTERS,
+                read,
+                as,
+                new TransactionRecords.Listed(
+                        false,
+                        one -> new TransactionRecords.Call(
+                                SimTime.millis(2L * one),
+                                SimTime.millis(2L * one + 1),
+                                null,
+                                read.line(one))));
+    }
+}

@@ -1,0 +1,121 @@
+package dev.anachron.histories.format;
+import dev.anachron.histories.ObjectType;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Converts the arrays of {@code history.jsonl} into sets, lists or concurrent values of a register, depending on the
+ * operations on the object.
+ */
+final class JsonArrays {
+    private enum Shape {
+        SET,
+        LIST
+    }
+
+    private final Map<String, Shape> shapes = new HashMap<>();
+
+    /** The objects of which a read returned a collection. A run gives the siblings of a counter a version. */
+    private final Set<String> collections = new HashSet<>();
+
+    /** The objects to which texts were appended. */
+    private final Set<String> appended = new HashSet<>();
+
+    private JsonArrays() {}
+
+    static List<Operation> settled(List<Operation> operations, ObjectType type) {
+        JsonArrays arrays = new JsonArrays();
+        operations.forEach(arrays::see);
+        if (type == ObjectType.COUNTER) {
+            arrays.collections.clear();
+        }
+        operations.replaceAll(arrays::inserting);
+        operations.forEach(arrays::see);
+        operations.replaceAll(arrays::settled);
+        return operations;
+    }
+
+    private void see(Operation operation) {
+        Command command = operation.command();
+        if (command instanceof Command.Append append && append.item() instanceof Value.Text) {
+            appended.add(command.key());
+        }
+        Value written = command instanceof Command.Write write ? write.value() : Value.NIL;
+        if (command instanceof Command.Insert
+                || command instanceof Command.Remove
+                || written instanceof Value.Items) {
+            shapes.putIfAbsent(command.key(), Shape.SET);
+        } else if (command instanceof Command.Append
+                || command instanceof Command.Enqueue
+                || written instanceof Value.Listing) {
+            shapes.putIfAbsent(command.key(), Shape.LIST);
+        } else if (operation.isRead()
+                && operation.value() instanceof Value.Listing
+                && operation.version().equals(Version.NONE)) {
+            collections.add(command.key());
+        }
+    }
+
+    /** An {@code add} is one to a set if reads return collections, as in Jepsen's histories. */
+    private Operation inserting(Operation one) {
+        return one.command() instanceof Command.Add add
+                        && collections.contains(add.key())
+                        && shapes.get(add.key()) != Shape.LIST
+                ? with(one, new Command.Insert(add.key(), Value.of(add.delta())), Value.NIL)
+                : one;
+    }
+
+    private Operation settled(Operation one) {
+        Shape shape = shapes.get(one.command().key());
+        if (one.command() instanceof Command.Append append && collections.contains(append.key())) {
+            return with(one, new Command.Append(append.key(), element(append.item())), one.value());
+        }
+        if (!(one.value() instanceof Value.Listing listing)) {
+            return one;
+        }
+        List<Value> values = listing.values();
+        Value value;
+        if (shape == Shape.LIST) {
+            value = values.isEmpty() ? Value.NIL : listing;
+        } else {
+            value = shape != null || values.size() < 2
+                    ? Value.Items.of(values)
+                    : new Value.Siblings(values);
+        }
+        if (appended.contains(one.command().key())
+                && collections.contains(one.command().key())
+                && !values.isEmpty()) {
+            value = new Value.Listing(values.stream().map(JsonArrays::element).toList());
+        }
+        return with(one, one.command(), value);
+    }
+
+    /** An item of a list. As a text it would continue a text, as in a store of texts. */
+    private static Value element(Value item) {
+        return item instanceof Value.Text ? new Value.Word(item.text()) : item;
+    }
+
+    private static Operation with(Operation o, Command command, Value value) {
+        return new Operation(
+                o.id(),
+                o.client(),
+                o.process(),
+                command,
+                o.invokedNanos(),
+                o.returnedNanos(),
+                o.outcome(),
+                value,
+                o.version(),
+                o.position(),
+                o.servedBy());
+    }
+}

@@ -1,0 +1,186 @@
+package dev.anachron.histories.format;
+import dev.anachron.histories.Limits;
+
+import dev.anachron.check.order.IntList;
+import dev.anachron.check.txn.Names;
+import dev.anachron.check.txn.Transactions;
+import dev.anachron.check.txn.Transactions.Kind;
+import dev.anachron.check.txn.TransactionsBuilder;
+import dev.anachron.history.Outcome;
+import dev.anachron.text.Characters;
+import dev.anachron.text.MalformedException;
+
+import java.io.IOException;
+import java.util.BitSet;
+
+/**
+ * Reads the text of Plume (github.com/dracoooooo/Plume), which AWDIT and PolySI also read: a line
+ * {@code r(key,value,session,transaction)} or {@code w(…)} for each operation. Transaction -1
+ * aborted. The value 0 is the initial one, unless it is written.
+ */
+public final class PlumeHistory {
+    static final String EXPECTED =
+            "expected r(key,value,session,transaction) or w(key,value,session,transaction)";
+
+    /** The number of digits that fit into a {@code long}. */
+    private static final int DIGITS = 18;
+
+    private static final long ABORTED = -1;
+
+    private final Characters in;
+    private final TransactionsBuilder builder = new TransactionsBuilder();
+    private final Names names = new Names();
+
+    // by operation
+    private final BitSet writes = new BitSet();
+    private final IntList key = new IntList();
+    private final IntList value = new IntList();
+    private final IntList transaction = new IntList();
+
+    // by transaction
+    private final IntList session = new IntList();
+    private final IntList length = new IntList();
+    private final BitSet aborted = new BitSet();
+    /** The number of each transaction in the order of the file, by the number of its name. */
+    private final IntList known = new IntList();
+
+    public PlumeHistory(Characters in) {
+        this.in = in;
+        known.add(0);
+    }
+
+    public Transactions read() throws IOException, MalformedException {
+        builder.untimed();
+        builder.values().callNothing("0");
+        while (in.peek() != Characters.END) {
+            skipSpaces();
+            if (in.peek() == Characters.END || "\n#/;`".indexOf(in.peek()) >= 0) {
+                Limits.skipLine(in); // empty, a comment, or a mark around code in Markdown
+            } else {
+                operation();
+            }
+        }
+        int[] next = new int[length.size() + 1];
+        for (int i = 0; i < length.size(); i++) {
+            next[i + 1] = next[i] + length.get(i);
+        }
+        int[] order = new int[key.size()];
+        for (int i = 0; i < order.length; i++) {
+            order[next[transaction.get(i)]++] = i;
+        }
+        BitSet initial = initial();
+        for (int i = 0, at = 0; i < length.size(); i++) {
+            builder.returned(i, aborted.get(i) ? Outcome.FAIL : Outcome.OK);
+            for (int end = at + length.get(i); at < end; at++) {
+                int one = order[at];
+                boolean nothing = !writes.get(one) && initial.get(one);
+                builder.add(
+                        writes.get(one) ? Kind.WRITE : Kind.READ,
+                        key.get(one),
+                        nothing ? Transactions.NOTHING : value.get(one));
+            }
+        }
+        return builder.build();
+    }
+
+    /** The operations with a value 0 that was not written to their keys. */
+    private BitSet initial() {
+        BitSet written = new BitSet();
+        BitSet initial = new BitSet();
+        int zero = builder.values().of(0);
+        for (int i = 0; i < key.size(); i++) {
+            if (value.get(i) == zero && writes.get(i)) {
+                written.set(key.get(i));
+            }
+        }
+        for (int i = 0; i < key.size(); i++) {
+            initial.set(i, value.get(i) == zero && !written.get(key.get(i)));
+        }
+        return initial;
+    }
+
+    private void operation() throws IOException, MalformedException {
+        int line = in.line();
+        int column = in.column();
+        int kind = in.read();
+        if (kind != 'r' && kind != 'w') {
+            throw new MalformedException(line, column, EXPECTED);
+        }
+        after('(');
+        int on = builder.keys().of(number());
+        after(',');
+        int what = builder.values().of(number());
+        after(',');
+        long client = number();
+        after(',');
+        long name = number();
+        after(')');
+        if (in.peek() != '\n' && in.peek() != Characters.END) {
+            throw new MalformedException(in.line(), in.column(), "expected the end of the line");
+        }
+        int owner = transaction(client, name, line, column);
+        writes.set(key.size(), kind == 'w');
+        key.add(on);
+        value.add(what);
+        transaction.add(owner);
+        length.set(owner, length.get(owner) + 1);
+    }
+
+    private int transaction(long client, long name, int line, int column)
+            throws MalformedException {
+        int number = name == ABORTED ? known.size() : names.of(name);
+        if (name != ABORTED && number < known.size()) {
+            int one = known.get(number);
+            if (session.get(one) != (int) client) {
+                throw new MalformedException(
+                        line,
+                        column,
+                        "transaction " + name + " belongs to session " + session.get(one)
+                                + "; expected the same session here");
+            }
+            return one;
+        }
+        int one = builder.call(client, "session " + client, line);
+        session.add((int) client);
+        length.add(0);
+        if (name == ABORTED) {
+            aborted.set(one);
+        } else {
+            known.add(one);
+        }
+        return one;
+    }
+
+    private void skipSpaces() throws IOException, MalformedException {
+        while (in.peek() == '\t' || Character.isSpaceChar(in.peek())) {
+            in.read();
+        }
+    }
+
+    private void after(char expected) throws IOException, MalformedException {
+        skipSpaces();
+        if (in.peek() != expected) {
+            throw new MalformedException(in.line(), in.column(), EXPECTED);
+        }
+        in.read();
+        skipSpaces();
+    }
+
+    private long number() throws IOException, MalformedException {
+        boolean negative = in.peek() == '-';
+        if (negative) {
+            in.read();
+        }
+        long number = 0;
+        int digits = 0;
+        while (in.peek() >= '0' && in.peek() <= '9' && digits <= DIGITS) {
+            number = 10 * number + in.read() - '0';
+            digits++;
+        }
+        if (digits == 0 || digits > DIGITS) {
+            throw new MalformedException(
+                    in.line(), in.column(), "expected a number of up to " + DIGITS + " digits");
+        }
+        return negative ? -number : number;
+    }
+}

@@ -1,0 +1,226 @@
+package dev.anachron.histories.format;
+import dev.anachron.histories.Format;
+
+import dev.anachron.text.MalformedException;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Recognises the format of a history by its beginning.
+ *
+ * @param format the format
+ * @param layout the layout of its events
+ */
+public record Recognition(Format format, Layout layout) {
+    /** The layout of events or operations. */
+    public enum Layout {
+        /** An EDN map for each event. */
+        EDN,
+        /** A JSON object for each event. */
+        JSON,
+        /** A line for each event, as in Jepsen's {@code history.txt}. */
+        LINES,
+        /** Such lines among the other lines of a log. */
+        LOG,
+        /** A line of JSON for each operation, as Anachron writes it. */
+        OPERATIONS,
+        /** A line for each read and write of a transaction, without times. */
+        PLUME
+    }
+
+    static final String EXPECTED =
+            "expected a history: Jepsen's history.edn, history.txt or jepsen.log, or its events in JSON;"
+                    + " Porcupine's key-value text; Plume's text; or Anachron's history.jsonl";
+
+    private static final Pattern PLUME = Pattern.compile("^[rw][ \\t]*\\([ \\t]*-?\\d");
+
+    private static final Pattern JSON = Pattern.compile("^(\\[\\s*)?\\{\\s*\"[^\"]*\"\\s*:");
+    /** An event of Jepsen, or a line of a log that may have one. */
+    private static final Pattern EVENT =
+            Pattern.compile("(?i)\":?(type|process)\"\\s*:|\"logger(_name)?\"\\s*:");
+
+    private static final Pattern OPERATION = Pattern.compile(
+            "\"(outcome|client|invokedNanos|returnedNanos)\"\\s*:", Pattern.CASE_INSENSITIVE);
+    /** An operation of Porcupine, whose input and output depend on its model. */
+    private static final Pattern PORCUPINE =
+            Pattern.compile("\"ClientId\"\\s*:.*\"(Input|Kind)\"\\s*:", Pattern.DOTALL);
+
+    /** An event in EDN, or an event or operation in JSON. */
+    private static final Pattern MAP = Pattern.compile(
+            "[\\[(]?\\s*(?:#[\\w.]+\\s*)?\\{[^{}]*?"
+                    + "(?::type\\s+:(?:invoke|ok|fail|info)\\b|\"(?:type|process|outcome)\"\\s*:)",
+            Pattern.CASE_INSENSITIVE);
+
+    /** A map that is no event: after Jepsen's announcement of a test, or at the beginning and before a line of a log. */
+    private static final Pattern TEST = Pattern.compile(
+            "(?:\\b(?:Running test|Test options):\\s*(?=\\{)|^(?=\\{(?s:.*)\\bjepsen\\.(?:util|print)\\b))"
+                    + "\\{\\s*:(?!(?:process|type|f|value|index|time|history)\\s)"
+                    + "(?![^{}]*:type\\s+:(?:invoke|ok|fail|info)\\b)");
+
+    private static final Pattern OF_PROCESS = Pattern.compile("[:\"]process\\b");
+
+    /** The type of an event, which an operation of Anachron does not have. */
+    private static final Pattern TYPE =
+            Pattern.compile("(?i)\"type\"\\s*:\\s*\":?(?:invoke|ok|fail|info)\"");
+
+    private static final String FOR_EXAMPLE =
+            " expected one event a line, for example {\"process\": 0, \"type\": \"invoke\", \"f\":"
+                    + " \"write\", \"value\": 1}";
+    /** Lines before the history: comments, and the mark before code in Markdown. */
+    private static final Pattern NOTES = Pattern.compile("^(?:\\s*(?:```|//|;|# )[^\\n]*\\n)++");
+    /** The heading of a table with events or operations, with any separator. */
+    private static final Pattern TABLE = Pattern.compile(
+            "(?i)^(?=.*(process|client|operation|value))[\"']?[\\w .()-]+[\"']?([,;\\t]"
+                    + "[\"']?[\\w .()-]+[\"']?){2,}+\\R");
+    /**
+     * Other files with a similar beginning: those of Anachron, and those that Jepsen writes beside
+     * a history.
+     */
+    private static final Map<Pattern, String> OTHERS = others();
+
+    /**
+     * Examines the beginning of a file.
+     *
+     * @param beginning the beginning of its text
+     * @param asked the format that the user named
+     */
+    public static Recognition of(String beginning, Format asked) throws MalformedException {
+        String all =
+                NOTES.matcher(beginning.replace("\ufeff", "")).replaceFirst("").strip();
+        if (all.isEmpty()) {
+            throw new MalformedException(1, 1, "there is nothing in this; " + EXPECTED);
+        }
+        for (Map.Entry<Pattern, String> other : OTHERS.entrySet()) {
+            if (other.getKey().matcher(all).find()) {
+                throw new MalformedException(1, 1, other.getValue());
+            }
+        }
+        if (isLogOfTest(all) && asked != Format.ANACHRON && asked != Format.PLUME) {
+            return new Recognition(asked == Format.AUTO ? Format.JEPSEN : asked, Layout.LOG);
+        }
+        String text = withoutNoise(all);
+        if (asked == Format.ANACHRON) {
+            return new Recognition(asked, Layout.OPERATIONS);
+        }
+        if (PLUME.matcher(text).find() && (asked == Format.AUTO || asked == Format.PLUME)) {
+            return new Recognition(Format.PLUME, Layout.PLUME);
+        }
+        if (asked == Format.PLUME) {
+            throw new MalformedException(
+                    1, 1, "this is not Plume's text; " + PlumeHistory.EXPECTED);
+        }
+        if (JSON.matcher(text).find()) {
+            return ofJson(text, asked);
+        }
+        if (TABLE.matcher(text).find() && !LogHistory.begins(text)) {
+            throw new MalformedException(1, 1, "this is a table;" + FOR_EXAMPLE);
+        }
+        if ("{[(#;".indexOf(text.charAt(0)) < 0) {
+            return new Recognition(
+                    asked == Format.AUTO ? Format.JEPSEN : asked,
+                    LogHistory.begins(text) ? Layout.LINES : Layout.LOG);
+        }
+        return new Recognition(asked == Format.AUTO ? ofEdn(text) : asked, Layout.EDN);
+    }
+
+    /**
+     * The text from the first event on, if that is a map. Otherwise the reader of logs skips the
+     * text before events.
+     */
+    private static String withoutNoise(String text) {
+        int at = 0;
+        for (String line : text.split("(?<=[\\r\\n])")) {
+            if (LogHistory.tells(line) || (at == 0 && isValue(line))) {
+                return at > 0 && LogHistory.begins(line) ? text.substring(at) : text;
+            }
+            int event = line.length() - line.stripLeading().length() + Noise.beforeEvent(line);
+            if (MAP.matcher(text).region(at + event, text.length()).lookingAt()
+                    || text.startsWith("(def ", at + event)) {
+                return text.substring(at + event);
+            }
+            at += line.length();
+        }
+        return text;
+    }
+
+    /** Whether it is a log that begins with its test, whose generator may have maps that look like events. */
+    private static boolean isLogOfTest(String text) {
+        Matcher test = TEST.matcher(text);
+        return test.find() && !OF_PROCESS.matcher(text).region(0, test.start()).find();
+    }
+
+    private static boolean isValue(String line) {
+        return "{[(#;".indexOf(line.charAt(0)) >= 0
+                && !Noise.is(line)
+                && Noise.beforeEvent(line) == 0;
+    }
+
+    private static Recognition ofJson(String text, Format asked) throws MalformedException {
+        boolean events = TYPE.matcher(text).find() && !text.contains("\"invokedNanos\"");
+        if (OPERATION.matcher(text).find() && !events && asked == Format.AUTO) {
+            if (text.startsWith("[")) {
+                throw new MalformedException(
+                        1,
+                        1,
+                        "these are operations in a JSON array; expected one operation a line, as in"
+                                + " history.jsonl");
+            }
+            return new Recognition(Format.ANACHRON, Layout.OPERATIONS);
+        }
+        if (PORCUPINE.matcher(text).find()) {
+            throw new MalformedException(
+                    1,
+                    1,
+                    "these are Porcupine's operations, whose Input and Output only your model"
+                            + " understands;" + FOR_EXAMPLE);
+        }
+        if (!EVENT.matcher(text).find()) {
+            throw new MalformedException(1, 1, "this is JSON, but no operation; " + EXPECTED);
+        }
+        return new Recognition(asked == Format.AUTO ? Format.JEPSEN : asked, Layout.JSON);
+    }
+
+    private static Format ofEdn(String text) {
+        int end = text.indexOf('}');
+        String first = end < 0 ? text : text.substring(0, end);
+        return first.contains(":key ") && !first.contains(":index ")
+                ? Format.PORCUPINE_KV
+                : Format.JEPSEN;
+    }
+
+    private static Map<Pattern, String> others() {
+        Map<Pattern, String> others = new LinkedHashMap<>();
+        others.put(
+                Pattern.compile("^\\{\\s*\"Partitions\""),
+                "this is what Porcupine's viewer draws; check the result that it was made of");
+        others.put(
+                Pattern.compile("^\\{\\s*\"(traceEvents|displayTimeUnit)\""),
+                "this is a file of trace events for Perfetto; check the result that it was made of");
+        others.put(
+                Pattern.compile("^\\{\\s*\"format\"\\s*:\\s*\\d+,\\s*\"anachron\""),
+                "this holds verdicts, and no history; check the folder that it comes from");
+        others.put(
+                Pattern.compile("^\\{\\s*\"atNanos\""),
+                "this is the trace of a run; check the history.jsonl that lies beside it");
+        others.put(
+                Pattern.compile("^[^{\\n]*[: ,\"](type|process|f|value)\"?[ :][^{\\n]*}"),
+                "this begins in the middle of an event. Was the beginning cut off? Take the whole file");
+        others.put(
+                Pattern.compile("^JEPSEN"),
+                "this is Jepsen's own copy of a test; check the history.edn that lies beside it");
+        others.put(
+                Pattern.compile(
+                        "^\\{\\s*:(valid\\?|stats|perf|timeline|exceptions|workload|results|clock|linear)\\s"),
+                "these are the results of a Jepsen test; check the history.edn that lies beside them");
+        others.put(
+                Pattern.compile("^\\(\\?<"),
+                "this is a log for ShiViz; check the result that it was made of");
+        others.put(
+                Pattern.compile("^id,client,process,f,"),
+                "this is a table for spreadsheets; check the result that it was made of");
+        return others;
+    }
+}

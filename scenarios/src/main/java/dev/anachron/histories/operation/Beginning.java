@@ -1,0 +1,196 @@
+package dev.anachron.histories.operation;
+import dev.anachron.histories.ObjectType;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.edn.Values;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.text.MalformedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the initial values of objects. Checkers assume that objects are empty at first. If no
+ * operation ever writes the initial number or text of an object again, reads of it are replaced by
+ * reads of nothing, so it is known to be the oldest value. Otherwise a client of its own writes the
+ * initial values before all other operations.
+ */
+public final class Beginning {
+    private static final NodeId CLIENT = new NodeId("initial");
+    private static final long APART_NANOS = 2;
+
+    private final @Nullable Edn initial;
+    private final ObjectType type;
+    private final List<Operation> operations;
+    private final SortedMap<String, Uses> uses = new TreeMap<>();
+    private final SortedMap<String, Value> nothing = new TreeMap<>();
+
+    /** The kinds of operations on an object. */
+    private static final class Uses {
+        ObjectType type;
+        /**
+         * Whether the initial value must be written: a counter may return to 0, a text grows, a
+         * register is deleted, or an operation checks for emptiness.
+         */
+        boolean dependsOnTheFirst;
+
+        boolean readAsNothing;
+        boolean readAsZero;
+        boolean comesAgain;
+        boolean overwritten;
+
+        Uses(ObjectType type) {
+            this.type = type;
+        }
+
+        void see(Operation operation, @Nullable Value initial) {
+            Command command = operation.command();
+            comesAgain |= initial != null && names(command, initial);
+            overwritten |= command instanceof Command.Write || command.conditional();
+            type = typeBy(command, type);
+            readAsNothing |= operation.ok()
+                    && command instanceof Command.Read
+                    && operation.value().equals(Value.NIL);
+            readAsZero |=
+                    operation.ok() && operation.isRead() && operation.value().equals(Value.of(0));
+            dependsOnTheFirst |= command instanceof Command.Append
+                    || command instanceof Command.Delete
+                    || command instanceof Command.PutIfAbsent
+                    || (command instanceof Command.Add add && add.delta() <= 0);
+        }
+    }
+
+    /**
+     * Examines these operations.
+     *
+     * @param initial the initial value of all objects; null if it is not known
+     * @param type the type of objects whose operations do not show it
+     */
+    public Beginning(@Nullable Edn initial, ObjectType type, List<Operation> operations) {
+        this.initial = initial;
+        this.type = type;
+        this.operations = operations;
+        Value value = initial == null ? null : Values.of(initial);
+        operations.forEach(
+                operation -> uses.computeIfAbsent(operation.command().key(), key -> new Uses(type))
+                        .see(operation, value));
+    }
+
+    private static ObjectType typeBy(Command command, ObjectType otherwise) {
+        if (command instanceof Command.Add) {
+            return ObjectType.COUNTER;
+        } else if (command instanceof Command.Insert || command instanceof Command.Remove) {
+            return ObjectType.SET;
+        } else if (command instanceof Command.Append append) {
+            return append.item() instanceof Value.Text ? otherwise : ObjectType.LIST_APPEND;
+        } else if (command instanceof Command.Enqueue || command instanceof Command.Dequeue) {
+            return ObjectType.QUEUE;
+        }
+        return command.locks() ? ObjectType.LOCK : otherwise;
+    }
+
+    /** The writes of initial values, in alphabetical order of the objects. */
+    public List<Operation> changes() throws MalformedException {
+        List<Command> commands = new ArrayList<>();
+        if (type == ObjectType.UNORDERED_QUEUE && initial != null) {
+            commands.addAll(Values.each(
+                    initial,
+                    "a list",
+                    item -> new Command.Enqueue(item.text(), Values.queued(item))));
+        } else {
+            for (String key : uses.keySet()) {
+                commands.addAll(changes(key, uses.get(key)));
+            }
+        }
+        long firstNanos = operations.isEmpty() ? 0 : operations.get(0).invokedNanos();
+        List<Operation> changes = new ArrayList<>();
+        for (Command command : commands) {
+            long atNanos = firstNanos - APART_NANOS * (commands.size() - changes.size());
+            changes.add(new Operation(
+                    changes.size(),
+                    CLIENT,
+                    Operation.BEFORE_ALL,
+                    command,
+                    atNanos,
+                    atNanos + 1,
+                    Outcome.OK,
+                    Value.NIL,
+                    Version.NONE,
+                    Version.NONE,
+                    null));
+        }
+        return changes;
+    }
+
+    private List<Command> changes(String key, Uses of) throws MalformedException {
+        if (of.type == ObjectType.COUNTER) {
+            return counted(key, of, initial == null ? 0 : Values.number(initial));
+        }
+        if (initial == null || initial instanceof Edn.Nil) {
+            return List.of();
+        }
+        return switch (of.type) {
+            case SET ->
+                Values.each(initial, "a set", item -> new Command.Insert(key, Values.of(item)));
+            case LIST_APPEND ->
+                Values.each(
+                        initial, "a list", item -> new Command.Append(key, Values.element(item)));
+            case QUEUE ->
+                Values.each(
+                        initial, "a list", item -> new Command.Enqueue(key, Values.queued(item)));
+            case LOCK -> throw Edn.expected(initial, "none: at first a lock is free");
+            default -> written(key, of, Values.of(initial));
+        };
+    }
+
+    private List<Command> counted(String key, Uses of, long number) {
+        if (number == 0 && !of.dependsOnTheFirst && !of.overwritten) {
+            nothing.put(key, Value.of(0));
+            return List.of();
+        }
+        // A history in which a new counter is read as nothing tells that from a sum of 0.
+        boolean empty = number == 0 && (of.readAsNothing || !of.readAsZero);
+        return empty ? List.of() : List.of(new Command.Add(key, number, false));
+    }
+
+    private List<Command> written(String key, Uses of, Value value) {
+        if (of.comesAgain || of.readAsNothing || of.dependsOnTheFirst) {
+            return List.of(new Command.Write(key, value));
+        }
+        nothing.put(key, value);
+        return List.of();
+    }
+
+    private static boolean names(Command command, Value value) {
+        return (command instanceof Command.Write write && write.value().equals(value))
+                || (command instanceof Command.CompareAndSet swap
+                        && (swap.expected().equals(value) || swap.value().equals(value)));
+    }
+
+    /** The operation with its initial values replaced, and with another number. */
+    public Operation seen(Operation o, int id) {
+        boolean first =
+                o.ok() && o.isRead() && o.value().equals(nothing.get(o.command().key()));
+        return o.id() == id && !first
+                ? o
+                : new Operation(
+                        id,
+                        o.client(),
+                        o.process(),
+                        o.command(),
+                        o.invokedNanos(),
+                        o.returnedNanos(),
+                        o.outcome(),
+                        first ? Value.nothing(o.value().text()) : o.value(),
+                        o.version(),
+                        o.position(),
+                        o.servedBy());
+    }
+}

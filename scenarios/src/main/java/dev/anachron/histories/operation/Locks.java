@@ -1,0 +1,128 @@
+package dev.anachron.histories.operation;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.Recorded;
+import dev.anachron.histories.edn.Values;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.histories.event.Processes.Client;
+import dev.anachron.history.Outcome;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the meaning of values in a history of locks. Some tests name the owner, as the model of an
+ * owner-aware mutex needs. Some return a fencing token, which must grow. Others return the tag of
+ * the message that delivered the lock, which restarts with every connection.
+ *
+ * @param leased whether clients return tokens, so that a lease may end earlier, or the history says so; then
+ *     only tokens matter
+ * @param owned whether operations name the owner, who alone may release the lock
+ */
+record Locks(boolean leased, boolean owned) {
+    private static final Value HELD = Value.of(1);
+
+    /** The meaning in these operations. */
+    static Locks in(List<Recorded> operations, Names names) {
+        Set<String> tokens = new HashSet<>();
+        Set<String> owners = new HashSet<>();
+        Set<String> released = new HashSet<>();
+        boolean anonymous = false;
+        boolean named = true;
+        boolean said = false;
+        for (Recorded one : operations) {
+            Edn argument = names.unwrapped(one.argument);
+            if (one.function == Function.ACQUIRE) {
+                said |= one.token != null;
+                anonymous |= argument instanceof Edn.Nil;
+                named &= argument instanceof Edn.Str;
+                owners.add(String.valueOf(argument == null ? null : argument.text()));
+                Long token = token(one, names);
+                if (token != null) {
+                    tokens.add(Long.toString(token));
+                }
+            } else if (one.function == Function.RELEASE && argument != null) {
+                anonymous |= argument instanceof Edn.Nil;
+                named &= argument instanceof Edn.Str;
+                released.add(argument.text());
+            }
+        }
+        boolean leased = !tokens.isEmpty() && released.stream().anyMatch(tokens::contains);
+        return new Locks(
+                leased || said || goesBack(operations, names),
+                !anonymous && tokens.isEmpty() && (named || owners.containsAll(released)));
+    }
+
+    /** The token of a granted lock; null for none. */
+    private static @Nullable Long token(Recorded one, Names names) {
+        if (one.outcome != Outcome.OK || one.function != Function.ACQUIRE) {
+            return null;
+        }
+        Edn result = names.unwrapped(one.result);
+        if (result instanceof Edn.Fields map && map.get(":fence") instanceof Edn.Num fence) {
+            return fence.number() == 0 ? null : fence.number(); // Hazelcast's value for no token
+        }
+        Edn argument = names.unwrapped(one.argument);
+        boolean said = argument != null && result != null && argument.text().equals(result.text());
+        return result instanceof Edn.Num number && !said ? number.number() : null;
+    }
+
+    /**
+     * Whether a later lock got a token that is not greater. Tokens that restart with each
+     * connection do not count.
+     */
+    private static boolean goesBack(List<Recorded> operations, Names names) {
+        Map<Client, Long> last = new HashMap<>();
+        boolean fences = false;
+        boolean back = false;
+        boolean byConnection = true;
+        Recorded before = null;
+        for (Recorded one : operations) {
+            Long token = token(one, names);
+            if (token == null) {
+                continue;
+            }
+            fences |= names.unwrapped(one.result) instanceof Edn.Fields;
+            Long own = last.put(one.process, token);
+            byConnection &= own == null ? token == 1 : token > own;
+            Long earlier = before == null ? null : token(before, names);
+            if (before != null && earlier != null && before.returnedNanos < one.invokedNanos) {
+                back |= earlier >= token;
+            }
+            before = one;
+        }
+        return back && (fences || !byConnection);
+    }
+
+    Command acquire(OperationPayload said) {
+        return leased
+                ? new Command.Acquire(said.key())
+                : new Command.PutIfAbsent(said.key(), holder(said));
+    }
+
+    Command release(OperationPayload said) {
+        if (owned) {
+            return new Command.CompareAndSet(said.key(), holder(said), Value.NIL);
+        }
+        if (!leased) {
+            return new Command.Delete(said.key());
+        }
+        return new Command.Release(
+                said.key(), said.argument() instanceof Edn.Num number ? number.number() : 0);
+    }
+
+    private Value holder(OperationPayload said) {
+        return owned ? Values.of(said.argument()) : HELD;
+    }
+
+    /** The answer to an acquisition. */
+    Value granted(Recorded one, Names names) {
+        Long token = token(one, names);
+        return leased ? new Value.Grant(token == null ? 0 : token, 0) : Value.of(true);
+    }
+}

@@ -1,0 +1,128 @@
+package dev.anachron.histories.operation;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.Recorded;
+
+import dev.anachron.history.Outcome;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way in which a history names objects and wraps values.
+ *
+ * @param keyed whether operations name their objects under {@code :key}
+ * @param tupled whether values are Jepsen's independent tuples, {@code [key value]}
+ * @param quoted whether texts keep their quotation marks, since otherwise a text and another name
+ *     would be equal
+ * @param versioned whether every value has a version, {@code [version value]}, as in Jepsen's test
+ *     of etcd. The version is nil before an operation, and a number afterwards
+ */
+record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
+    /** Finds it in the operations of a history. */
+    static Names in(List<Recorded> operations) {
+        boolean tupled = tuplesIn(operations);
+        Set<String> texts = new HashSet<>();
+        Set<String> others = new HashSet<>();
+        for (Recorded one : operations) {
+            Edn key = key(one, tupled);
+            if (key instanceof Edn.Str string) {
+                texts.add(string.string());
+            } else if (key != null) {
+                others.add(key.text());
+            }
+        }
+        return new Names(
+                operations.stream().anyMatch(one -> one.key != null),
+                tupled,
+                texts.stream().anyMatch(others::contains),
+                tupled && versioned(operations));
+    }
+
+    /**
+     * Whether every operation has an argument {@code [nil …]}, and some have an answer
+     * {@code [1 …]}.
+     */
+    private static boolean versioned(List<Recorded> operations) {
+        boolean asked = operations.stream()
+                .allMatch(one -> one.argument instanceof Edn.Vec tuple
+                        && tuple.items().size() == 2
+                        && pair(tuple.items().get(1))
+                        && second(tuple) instanceof Edn.Vec value
+                        && value.items().get(0) instanceof Edn.Nil);
+        return asked
+                && operations.stream()
+                        .anyMatch(one -> one.outcome == Outcome.OK
+                                && one.result instanceof Edn.Vec tuple
+                                && pair(tuple)
+                                && pair(second(tuple))
+                                && ((Edn.Vec) second(tuple)).items().get(0) instanceof Edn.Num);
+    }
+
+    private static Edn second(Edn.Vec pair) {
+        return pair.items().get(1);
+    }
+
+    /** A value without the name of its object. */
+    @Nullable
+    Edn unwrapped(@Nullable Edn value) {
+        return tupled && value instanceof Edn.Vec pair && pair.items().size() == 2
+                ? unversioned(pair.items().get(1))
+                : value;
+    }
+
+    /** A value without its version. */
+    Edn unversioned(Edn value) {
+        return versioned && value instanceof Edn.Vec pair && pair(pair) ? second(pair) : value;
+    }
+
+    /** The name of an object: a text as it is, anything else in EDN's notation. */
+    String of(Edn key) {
+        return key instanceof Edn.Str string && !quoted ? string.string() : key.text();
+    }
+
+    private static @Nullable Edn key(Recorded one, boolean tupled) {
+        if (one.key != null) {
+            return one.key;
+        }
+        if (one.function == Function.TRANSACTION) {
+            return one.argument instanceof Edn.Vec all
+                            && !all.items().isEmpty()
+                            && all.items().get(0) instanceof Edn.Vec micro
+                            && micro.items().size() > 1
+                    ? micro.items().get(1)
+                    : null;
+        }
+        return tupled && one.argument instanceof Edn.Vec pair && !pair.items().isEmpty()
+                ? pair.items().get(0)
+                : null;
+    }
+
+    /**
+     * Whether the first operation has a tuple as its value. If every read begins with nil, this is
+     * a value of two parts instead, since a read of a tuple names its object.
+     */
+    private static boolean tuplesIn(List<Recorded> operations) {
+        if (operations.isEmpty()
+                || operations.get(0).key != null
+                || !pair(operations.get(0).argument)) {
+            return false;
+        }
+        Recorded first = operations.get(0);
+        boolean named = first.function != Function.CAS || swapsTuple(first.argument);
+        List<Recorded> reads = operations.stream()
+                .filter(one -> one.function.answers() && one.function != Function.TRANSACTION)
+                .toList();
+        boolean asksNobody = reads.stream().allMatch(one -> one.argument instanceof Edn.Nil);
+        return named && (reads.isEmpty() || !asksNobody);
+    }
+
+    private static boolean swapsTuple(Edn argument) {
+        return argument instanceof Edn.Vec pair && pair.items().get(1) instanceof Edn.Vec;
+    }
+
+    private static boolean pair(Edn argument) {
+        return argument instanceof Edn.Vec pair && pair.items().size() == 2;
+    }
+}

@@ -1,0 +1,157 @@
+package dev.anachron.histories.operation;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.event.TransactionSyntax;
+import dev.anachron.histories.event.Recorded;
+
+import dev.anachron.history.Outcome;
+import dev.anachron.text.MalformedException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The argument and the result of an operation without their wrapping.
+ *
+ * @param key the object; a history of one object may have nil
+ * @param result null if it did not succeed
+ */
+record OperationPayload(
+        Function function,
+        String key,
+        Edn argument,
+        @Nullable Edn result) {
+    /** The name of the object in a history that names none. */
+    static final String ONLY = "x";
+
+    /** Removes the wrapping. */
+    static OperationPayload of(Recorded one, Names names) throws MalformedException {
+        if (one.function == Function.TRANSACTION) {
+            return ofTransaction(one, names);
+        }
+        Edn result = one.outcome == Outcome.OK ? one.result : null;
+        if (one.key != null) {
+            agree(one, one.key, one.answeredKey);
+            return agreed(one, names.of(one.key), one.function, one.argument, result);
+        }
+        if (names.keyed()) {
+            throw new MalformedException(
+                    one.place.line(),
+                    one.place.column(),
+                    "this has no :key, which other operations have; expected one");
+        }
+        if (!names.tupled()) {
+            return agreed(one, ONLY, one.function, one.argument, result);
+        }
+        if (!(one.argument instanceof Edn.Vec tuple) || tuple.items().size() != 2) {
+            throw Edn.expected(one.argument, "[key value], as the first operation has it");
+        }
+        Edn key = tuple.items().get(0);
+        Edn value = names.unversioned(tuple.items().get(1));
+        if (result instanceof Edn.Vec pair && pair.items().size() == 2) {
+            agree(one, key, pair.items().get(0));
+            return agreed(
+                    one,
+                    names.of(key),
+                    one.function,
+                    value,
+                    names.unversioned(pair.items().get(1)));
+        }
+        if (result != null && one.function.answers()) {
+            throw Edn.expected(
+                    result,
+                    "[" + Edn.shortened(key) + " value], since its begin in line "
+                            + one.place.line() + " names the object "
+                            + Edn.shortened(key));
+        }
+        if (result instanceof Edn.Vec && one.function.repeats()) {
+            agree(one, one.argument, result);
+        }
+        return new OperationPayload(one.function, names.of(key), value, null);
+    }
+
+    /** Reads Elle's {@code [[:append key value]]}. */
+    private static OperationPayload ofTransaction(Recorded one, Names names)
+            throws MalformedException {
+        List<Edn> asked = micro(one.argument, true);
+        Edn result = one.outcome == Outcome.OK ? one.result : null;
+        List<Edn> answered = result == null ? null : micro(result, false);
+        Function function = Function.of(asked.get(0).name());
+        if (function != Function.READ
+                && function != Function.WRITE
+                && function != Function.APPEND) {
+            throw Edn.expected(asked.get(0), "one of :r, :w, :append");
+        }
+        String key = names.of(asked.get(1));
+        if (answered == null) {
+            return new OperationPayload(function, key, asked.get(2), null);
+        }
+        agree(one, asked.get(0), answered.get(0));
+        agree(one, asked.get(1), answered.get(1));
+        return agreed(one, key, function, asked.get(2), answered.get(2));
+    }
+
+    /**
+     * Reads the end of a change, which repeats the argument, is empty, or has an answer such as
+     * true or "OK".
+     */
+    private static OperationPayload agreed(
+            Recorded one, String key, Function function, Edn argument, @Nullable Edn result)
+            throws MalformedException {
+        boolean answer = result != null
+                && (result.name().equalsIgnoreCase("ok")
+                        || (result instanceof Edn.Word && !(argument instanceof Edn.Word)))
+                && !(denied(result) && !function.mayBeDenied());
+        boolean said = !(argument instanceof Edn.Nil) && !(result instanceof Edn.Nil);
+        if (function.repeats() && said && !answer) {
+            agree(one, argument, result, "the same, or nil");
+        }
+        return new OperationPayload(function, key, argument, result);
+    }
+
+    /**
+     * Whether an answer is {@code false}: the operation had no effect, or its effect was already
+     * there.
+     */
+    static boolean denied(@Nullable Edn result) {
+        return result instanceof Edn.Word word && word.word().equals("false");
+    }
+
+    /** Refuses an end that names another object or value than the beginning. */
+    private static void agree(Recorded one, Edn began, @Nullable Edn ended)
+            throws MalformedException {
+        agree(one, began, ended, "the same");
+    }
+
+    private static void agree(Recorded one, Edn began, @Nullable Edn ended, String expected)
+            throws MalformedException {
+        if (one.outcome == Outcome.OK && ended != null && !ended.text().equals(began.text())) {
+            throw new MalformedException(
+                    ended.line(),
+                    ended.column(),
+                    "process " + one.process.name() + " ends its :" + one.function.text() + " with "
+                            + Edn.shortened(ended) + ", but began it with " + Edn.shortened(began)
+                            + " in line " + one.place.line() + "; expected " + expected);
+        }
+    }
+
+    private static List<Edn> micro(Edn value, boolean asked) throws MalformedException {
+        if (value instanceof Edn.Vec all
+                && all.items().size() == 1
+                && all.items().get(0) instanceof Edn.Vec one
+                && one.items().size() == 3) {
+            return one.items();
+        }
+        if (asked
+                && value instanceof Edn.Vec all
+                && all.items().size() == 1
+                && all.items().get(0) instanceof Edn.Vec one
+                && one.items().size() == 2
+                && TransactionSyntax.reads(value)) {
+            return List.of(
+                    one.items().get(0), one.items().get(1), new Edn.Nil(one.line(), one.column()));
+        }
+        throw Edn.expected(value, "a transaction of one operation, as [[:r key nil]]");
+    }
+
+
+}

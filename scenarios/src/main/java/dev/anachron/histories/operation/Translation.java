@@ -1,0 +1,491 @@
+package dev.anachron.histories.operation;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.format.JsonHistory;
+import dev.anachron.histories.ObjectType;
+import dev.anachron.histories.event.Recorded;
+import dev.anachron.histories.edn.Values;
+import dev.anachron.histories.event.Findings;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.text.MalformedException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates recorded operations into {@link Command}s.
+ *
+ * <p>Operations without a command of their own become equivalent ones. An unordered queue becomes
+ * one queue for each item, since only an item's own operations matter to it. An id becomes an
+ * object that only one client may create. A lock without a lease becomes a register that is set if
+ * it is empty.
+ */
+public final class Translation {
+    /** The name for an operation without an item or id, because it got no answer. */
+    private static final String NONE = "?";
+
+    /** An error that means that a value was not the expected one, such as Maelstrom's error 22. */
+    private static final Pattern DIFFERED = Pattern.compile(
+            "precondition.failed|key.does.not.exist|did.not.match|not.equal"
+                    + "|(value|cas|compare).(mismatch|differ)",
+            Pattern.CASE_INSENSITIVE);
+
+    private final Findings findings;
+    private final List<Recorded> recorded;
+    private final Names names;
+    private final boolean addsByWriting;
+    private final Set<Function> functions = EnumSet.noneOf(Function.class);
+    private final ObjectType type;
+    private final boolean sets;
+    private final boolean lists;
+    /** Whether lists have texts as items. */
+    private final boolean ofTexts;
+
+    private final Locks locks;
+
+    private final Map<String, Command> reads = new HashMap<>();
+    private final Map<String, NodeId> parties = new HashMap<>();
+    /** By counter, the sum of all additions without their signs. */
+    private final Map<String, Long> counted = new HashMap<>();
+
+    private final Map<String, UnorderedQueue> queues = new HashMap<>();
+
+    /** The empty answers that end drains with items. They are kept only if they missed an item. */
+    private final BitSet endsOfDrains = new BitSet();
+
+    private final List<Operation> operations;
+    private final List<Integer> lines;
+
+    /**
+     * Prepares the translation.
+     *
+     * @param asked the type of objects that the user named
+     * @param initial the initial value that the user named; null for none
+     */
+    public Translation(
+            List<Recorded> recorded, ObjectType asked, @Nullable Edn initial, Findings findings) {
+        this.recorded = recorded;
+        this.findings = findings;
+        this.operations = new ArrayList<>(recorded.size());
+        this.lines = new ArrayList<>(recorded.size());
+        this.names = Names.in(recorded);
+        this.addsByWriting = (asked == ObjectType.AUTO || asked == ObjectType.SET) && writesAdd();
+        if (addsByWriting) {
+            recorded.stream()
+                    .filter(one -> one.function == Function.WRITE)
+                    .forEach(one -> one.function = Function.INSERT);
+        }
+        recorded.forEach(one -> functions.add(one.function));
+        this.sets = asked == ObjectType.SET
+                || (functions.contains(Function.INSERT)
+                        && !functions.contains(Function.ADD)
+                        && ObjectType.SET.functions().containsAll(functions))
+                || (asked != ObjectType.COUNTER
+                        && functions.contains(Function.ADD)
+                        && !functions.contains(Function.INSERT)
+                        && areSets());
+        this.ofTexts = appendsTexts(asked);
+        this.lists = functions.contains(Function.APPEND)
+                || functions.contains(Function.TRANSACTION)
+                || asked == ObjectType.LIST_APPEND
+                || initial instanceof Edn.Vec
+                || recorded.stream()
+                        .anyMatch(one -> ((one.function == Function.WRITE
+                                                || one.function == Function.PUT_IF_ABSENT)
+                                        && names.unwrapped(one.argument) instanceof Edn.Vec)
+                                || (one.function == Function.CAS && swapsLists(one)));
+        this.locks = Locks.in(recorded, names);
+        this.type = asked == ObjectType.AUTO ? guessed() : asked;
+    }
+
+    /** Whether texts are appended to lists, and not to other texts. */
+    private boolean appendsTexts(ObjectType asked) {
+        return recorded.stream()
+                        .anyMatch(one -> one.function == Function.APPEND
+                                && names.unwrapped(one.argument) instanceof Edn.Str)
+                && (asked == ObjectType.LIST_APPEND
+                        || recorded.stream()
+                                .anyMatch(one -> one.function == Function.READ
+                                        && one.outcome == Outcome.OK
+                                        && names.unwrapped(one.result) instanceof Edn.Vec));
+    }
+
+    /** Whether a write adds an item to a set, as in Jepsen's test of comments. */
+    public boolean addsByWriting() {
+        return addsByWriting;
+    }
+
+    /** Whether reads return sets, although no set was written. */
+    private boolean writesAdd() {
+        return recorded.stream()
+                        .allMatch(one -> one.function == Function.READ
+                                || (one.function == Function.WRITE
+                                        && !(names.unwrapped(one.argument) instanceof Edn.Members)))
+                && recorded.stream()
+                        .anyMatch(one -> one.function == Function.READ
+                                && one.outcome == Outcome.OK
+                                && names.unwrapped(one.result) instanceof Edn.Members);
+    }
+
+    /** Whether {@code :add} inserts items. Only the reads of the objects that are added to can show it. */
+    private boolean areSets() {
+        Set<String> addedTo = new HashSet<>();
+        for (Recorded one : recorded) {
+            if (one.function == Function.ADD) {
+                if (!isNumber(names.unwrapped(one.argument))) {
+                    return true;
+                }
+                addedTo.add(object(one));
+            }
+        }
+        return recorded.stream()
+                .anyMatch(one -> one.function == Function.READ
+                        && one.outcome == Outcome.OK
+                        && addedTo.contains(object(one))
+                        && isSet(one));
+    }
+
+    /** The name of an operation's object; empty if it is malformed, which its translation reports. */
+    private String object(Recorded one) {
+        try {
+            return OperationPayload.of(one, names).key();
+        } catch (MalformedException e) {
+            return "";
+        }
+    }
+
+    /**
+     * Whether a value is a number. Fractions are included, so that the error for counters can
+     * mention them.
+     */
+    private static boolean isNumber(@Nullable Edn value) {
+        return value instanceof Edn.Num
+                || (value instanceof Edn.Word word && word.word().matches("-?\\d.*"));
+    }
+
+    /** A vector with a version comes from a run, which writes the siblings of a counter like this. */
+    private boolean isSet(Recorded read) {
+        Edn result = names.unwrapped(read.result);
+        return result instanceof Edn.Members || (result instanceof Edn.Vec && read.version == null);
+    }
+
+    private boolean swapsLists(Recorded one) {
+        return names.unwrapped(one.argument) instanceof Edn.Vec pair
+                && pair.items().stream().anyMatch(Edn.Vec.class::isInstance);
+    }
+
+    private ObjectType guessed() {
+        if (functions.contains(Function.TRANSACTION)) {
+            boolean appends =
+                    recorded.stream().anyMatch(one -> one.argument.text().startsWith("[[:append"));
+            return appends ? ObjectType.LIST_APPEND : ObjectType.REGISTER;
+        }
+        if (sets && ObjectType.SET.functions().containsAll(functions)) {
+            return ObjectType.SET;
+        }
+        boolean onlyLists = functions.contains(Function.APPEND)
+                && recorded.stream()
+                        .noneMatch(one -> one.function == Function.APPEND
+                                && names.unwrapped(one.argument) instanceof Edn.Str
+                                && !ofTexts);
+        return onlyLists && ObjectType.LIST_APPEND.functions().containsAll(functions)
+                ? ObjectType.LIST_APPEND
+                : ObjectType.of(functions);
+    }
+
+    /** Whether values had versions, which are not checked. */
+    public boolean versioned() {
+        return names.versioned();
+    }
+
+    public ObjectType type() {
+        return type;
+    }
+
+    /**
+     * Translates all operations, and collects errors. One error about transactions stands for all
+     * of them.
+     */
+    public void translate() {
+        for (Recorded one : recorded) {
+            if (one.function == Function.TRANSACTION
+                    && one.argument instanceof Edn.Vec all
+                    && all.items().size() > 1) {
+                findings.add(all, several(all.items().size()));
+                return;
+            }
+        }
+        for (Recorded one : recorded) {
+            if (findings.full()) {
+                return;
+            }
+            try {
+                if (!type.knows(one.function)) {
+                    throw new MalformedException(
+                            one.place.line(), one.place.column(), type.refusal(one.function));
+                }
+                OperationPayload said = OperationPayload.of(one, names);
+                int first = operations.size();
+                if (one.function == Function.DRAIN) {
+                    drained(one, said);
+                } else {
+                    add(one, command(one, said), said);
+                }
+                for (int i = first; unordered() && i < operations.size(); i++) {
+                    queues.computeIfAbsent(said.key(), unused -> new UnorderedQueue())
+                            .add(operations.get(i), one.function == Function.DRAIN);
+                }
+            } catch (MalformedException e) {
+                findings.add(e);
+            }
+        }
+        if (unordered()) {
+            assignEmptyAnswers();
+        }
+    }
+
+    public Collection<UnorderedQueue> queues() {
+        return queues.values();
+    }
+
+    /** Gives each empty answer of an unordered queue to the queue of an item that it missed. */
+    private void assignEmptyAnswers() {
+        Map<Integer, String> missed = new HashMap<>();
+        queues.values().forEach(queue -> missed.putAll(queue.missed()));
+        List<Operation> all = List.copyOf(operations);
+        List<Integer> allLines = List.copyOf(lines);
+        operations.clear();
+        lines.clear();
+        for (Operation one : all) {
+            String item = missed.get(one.id());
+            if (item != null || !endsOfDrains.get(one.id())) {
+                operations.add(new Operation(
+                        operations.size(),
+                        one.client(),
+                        one.process(),
+                        item == null ? one.command() : new Command.Dequeue(item),
+                        one.invokedNanos(),
+                        one.returnedNanos(),
+                        one.outcome(),
+                        one.value(),
+                        one.version(),
+                        one.position(),
+                        one.servedBy()));
+                lines.add(allLines.get(one.id()));
+            }
+        }
+    }
+
+    /** The message about a transaction of several operations. */
+    private String several(int number) {
+        String expected =
+                "a transaction of " + number + " operations; expected a single operation here";
+        return recorded.stream()
+                .filter(one -> one.function != Function.TRANSACTION)
+                .findFirst()
+                .map(one -> expected + ", since line " + one.place.line() + " has a :"
+                        + one.function.text() + " without a transaction")
+                .orElse(expected + ". Without --model the whole history is judged as transactions");
+    }
+
+    /** The operations in the order of their beginnings. */
+    public List<Operation> operations() {
+        return operations;
+    }
+
+    /** The line of each operation. */
+    public List<Integer> lines() {
+        return lines;
+    }
+
+    /** Adds one removal for each item that was removed together, and a last one that finds nothing. */
+    private void drained(Recorded one, OperationPayload said) throws MalformedException {
+        Edn result = said.result();
+        List<Edn> items = result == null || result instanceof Edn.Nil
+                ? List.of()
+                : Values.each(result, "a list of what came out", item -> item);
+        for (Edn item : items) {
+            add(one, new Command.Dequeue(itemKey(said, item)), one.outcome, Values.queued(item));
+        }
+        endsOfDrains.set(operations.size(), !items.isEmpty());
+        add(one, new Command.Dequeue(NONE), one.outcome, Value.NIL);
+    }
+
+    private void add(Recorded one, Command command, OperationPayload said)
+            throws MalformedException {
+        if (one.function == Function.DEQUEUE && ":empty".equals(one.error)) {
+            add(one, command, Outcome.OK, Value.NIL);
+            return;
+        }
+        boolean locks = one.function == Function.ACQUIRE || one.function == Function.RELEASE;
+        if (locks && one.outcome == Outcome.OK && OperationPayload.denied(said.result())) {
+            add(one, command, Outcome.FAIL, Value.NIL);
+            return;
+        }
+        boolean refused = refused(one, said);
+        add(
+                one,
+                command,
+                refused ? Outcome.OK : one.outcome,
+                refused ? Value.of(false) : value(one, said, command));
+    }
+
+    private void add(Recorded one, Command command, Outcome outcome, Value value) {
+        operations.add(new Operation(
+                operations.size(),
+                party(one.client instanceof Edn.Str name ? name.string() : one.process.text()),
+                one.process.number(),
+                command,
+                one.invokedNanos,
+                one.returnedNanos,
+                outcome,
+                value,
+                version(one),
+                Version.NONE,
+                one.node == null ? null : party(one.node)));
+        lines.add(one.place.line());
+    }
+
+    private NodeId party(String name) {
+        return parties.computeIfAbsent(name, NodeId::new);
+    }
+
+    private static Version version(Recorded one) {
+        Version version =
+                one.version instanceof Edn.Str said ? JsonHistory.version(said.string()) : null;
+        return version == null ? Version.NONE : version;
+    }
+
+    /**
+     * Whether the condition was not met, which is an answer. A failure alone only means that
+     * nothing happened.
+     */
+    private static boolean refused(Recorded one, OperationPayload said) {
+        if (!one.function.conditional() || one.outcome == Outcome.INFO) {
+            return false;
+        }
+        if (one.outcome == Outcome.OK) {
+            return OperationPayload.denied(said.result())
+                    && !OperationPayload.denied(said.argument());
+        }
+        return (one.returned != null && one.returned.text().equals("false"))
+                || (one.error != null && DIFFERED.matcher(one.error).find());
+    }
+
+    private Command command(Recorded one, OperationPayload said) throws MalformedException {
+        String key = said.key();
+        Edn argument = said.argument();
+        return switch (said.function()) {
+            case READ -> reads.computeIfAbsent(key, Command.Read::new);
+            case WRITE ->
+                new Command.Write(
+                        key, ofTexts ? Values.list(argument) : Values.of(argument), token(one));
+            case CAS -> Values.swap(key, argument);
+            case ADD ->
+                sets
+                        ? new Command.Insert(key, Values.of(argument))
+                        : added(key, Values.number(argument), one);
+            case INCREMENT -> added(key, step(argument), one);
+            case DECREMENT -> added(key, -step(argument), one);
+            case INSERT -> new Command.Insert(key, Values.of(argument));
+            case REMOVE -> new Command.Remove(key, Values.of(argument));
+            case APPEND ->
+                new Command.Append(key, ofTexts ? Values.element(argument) : Values.item(argument));
+            case DELETE -> new Command.Delete(key);
+            case PUT_IF_ABSENT -> new Command.PutIfAbsent(key, Values.of(argument));
+            case ACQUIRE -> locks.acquire(said);
+            case RELEASE -> locks.release(said);
+            case ENQUEUE ->
+                new Command.Enqueue(unordered() ? itemKey(said, argument) : key, queued(argument));
+            case DEQUEUE -> new Command.Dequeue(unordered() ? itemKey(said, said.result()) : key);
+            case GENERATE ->
+                new Command.PutIfAbsent(
+                        said.result() == null ? NONE : said.result().text(), one.process.number());
+            case DRAIN, TRANSACTION -> throw new AssertionError("said before");
+        };
+    }
+
+    /** An addition to a counter, whose sum must stay a 64-bit number, whichever additions took effect. */
+    private Command added(String key, long number, Recorded one) throws MalformedException {
+        long size = number == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(number);
+        long before = counted.getOrDefault(key, 0L);
+        if (before > Long.MAX_VALUE - size) {
+            throw new MalformedException(
+                    one.place.line(),
+                    one.place.column(),
+                    "with this addition a sum may leave the range of 64-bit numbers; expected smaller numbers");
+        }
+        counted.put(key, before + size);
+        return new Command.Add(key, number, one.returned != null);
+    }
+
+    private static Value queued(Edn item) throws MalformedException {
+        Values.written(item);
+        return Values.queued(item);
+    }
+
+    private boolean unordered() {
+        return type == ObjectType.UNORDERED_QUEUE;
+    }
+
+    /** The name of the queue for this item. */
+    private String itemKey(OperationPayload said, @Nullable Edn item) {
+        if (item == null || item instanceof Edn.Nil) {
+            return NONE;
+        }
+        return names.tupled() ? said.key() + " " + item.text() : item.text();
+    }
+
+    private static long token(Recorded one) throws MalformedException {
+        return one.token == null ? Command.Write.NO_TOKEN : Values.number(one.token);
+    }
+
+    private static long step(Edn argument) throws MalformedException {
+        return argument instanceof Edn.Nil ? 1 : Values.number(argument);
+    }
+
+    private Value value(Recorded one, OperationPayload said, Command command)
+            throws MalformedException {
+        if (one.outcome != Outcome.OK) {
+            return Value.NIL;
+        }
+        if (command.conditional()) {
+            return Value.of(true);
+        }
+        if (command instanceof Command.Add) {
+            return one.returned == null ? Value.NIL : Values.of(one.returned);
+        }
+        Edn result = said.result();
+        if (result == null || !command.answers()) {
+            return Value.NIL;
+        }
+        if (command instanceof Command.Acquire) {
+            return locks.granted(one, names);
+        }
+        return command instanceof Command.Read ? read(result) : Values.queued(result);
+    }
+
+    private Value read(Edn result) throws MalformedException {
+        if (sets || result instanceof Edn.Members) {
+            return Values.items(result, functions.contains(Function.REMOVE));
+        }
+        if (ofTexts) {
+            return Values.list(result);
+        }
+        return lists ? Values.of(result) : Values.siblings(result);
+    }
+}

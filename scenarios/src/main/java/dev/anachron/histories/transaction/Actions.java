@@ -1,0 +1,202 @@
+package dev.anachron.histories.transaction;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.Workload;
+import dev.anachron.histories.event.TransactionSyntax;
+import dev.anachron.histories.event.Event;
+
+import dev.anachron.check.txn.Transactions;
+import dev.anachron.check.txn.Transactions.Kind;
+import dev.anachron.check.txn.TransactionsBuilder;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.MalformedException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the transactions of each {@link Workload} into single operations. */
+final class Actions {
+    private final TransactionsBuilder builder;
+    private final MicroOperations micro;
+    private final WriteIdKeys ids;
+    private final @Nullable Edn initial;
+    private @Nullable Increments increments;
+    private boolean several;
+    private int rows;
+
+    Actions(TransactionsBuilder builder, @Nullable Edn initial, @Nullable Workload asked) {
+        this.builder = builder;
+        this.initial = initial;
+        this.ids = new WriteIdKeys(builder);
+        this.micro = new MicroOperations(builder, initial, asked);
+    }
+
+    /**
+     * The more specific workload: a history of registers in which something was appended is one of
+     * lists.
+     */
+    Workload named(Workload workload) {
+        return workload == Workload.REGISTERS && micro.lists() ? Workload.LIST_APPEND : workload;
+    }
+
+    /** Whether some transaction has several operations, or a run wrote them as transactions. */
+    boolean several() {
+        return several || ids.used();
+    }
+
+    /** Whether a run wrote the history, with the ids of its writes. */
+    boolean ofRun() {
+        return ids.used();
+    }
+
+    /** Notes the beginning of a transaction. */
+    void begins(Workload workload, Event event) throws MalformedException {
+        if (workload == Workload.LIST_APPEND || workload == Workload.REGISTERS) {
+            ids.begins(event);
+            if (!ids.used()) {
+                micro.begins(event.value());
+            }
+        } else if (!workload.functions().contains(event.functionName())) {
+            String written = event.functionName();
+            throw new MalformedException(
+                    event.placeOfFunction().line(),
+                    event.placeOfFunction().column(),
+                    event.function() == null
+                            ? event.lacks(":f")
+                            : "unknown :f :" + written
+                                    + Nearest.expectation(written, workload.functions()));
+        }
+    }
+
+    /**
+     * Adds the operations of a transaction.
+     *
+     * @param ended null if it did not succeed
+     */
+    void add(Workload workload, Event began, @Nullable Event ended) throws MalformedException {
+        switch (workload) {
+            case LIST_APPEND, REGISTERS -> micro(began, ended);
+            case BANK, MONOTONIC -> map(workload, began, ended);
+            case DIRTY_READS -> rows(began, ended);
+            case PAIRS -> pair(began, ended != null);
+        }
+    }
+
+    private void micro(Event began, @Nullable Event ended) throws MalformedException {
+        Edn asked = began.value();
+        if (asked == null) {
+            throw new MalformedException(
+                    began.place().line(),
+                    began.place().column(),
+                    "this has no :value; expected " + MicroOperations.EXPECTED
+                            + began.hint(":value"));
+        }
+        several |= !(asked instanceof Edn.Vec all && all.items().size() == 1);
+        if (ended != null && ended.value() == null && TransactionSyntax.reads(asked)) {
+            throw Edn.expected(
+                    ended.place(), "a :value with what the transaction read");
+        }
+        if (ended == null) {
+            ids.addImplied(began, micro::keyOf);
+        }
+        micro.add(
+                asked, ended == null ? null : ended.value(), ids.of(ended == null ? began : ended));
+    }
+
+    /**
+     * Adds the operations of a map: the values that were read, or the results of increments. A
+     * transfer does not show balances.
+     */
+    private void map(Workload workload, Event began, @Nullable Event ended)
+            throws MalformedException {
+        Edn value = ended == null ? null : ended.value();
+        boolean reads = began.functionName().equals("read");
+        if (!reads && !began.functionName().startsWith("inc")) {
+            return;
+        }
+        if (value == null) {
+            return;
+        }
+        if (workload == Workload.BANK && value instanceof Edn.Vec balances) {
+            value = numbered(balances);
+        }
+        if (!(value instanceof Edn.Fields map)) {
+            throw Edn.expected(
+                    value, "a map of keys and numbers, such as {0 10, 1 10}");
+        }
+        if (reads && map.entries().isEmpty()) {
+            builder.addList(0, new int[0], 0); // otherwise it would look like a transfer
+        }
+        for (int i = 0; i < map.entries().size(); i += 2) {
+            Edn number = map.entries().get(i + 1);
+            if (!(number instanceof Edn.Num || number instanceof Edn.Nil)) {
+                throw Edn.expected(number, "a whole number of 64 bits");
+            }
+            builder.add(
+                    reads ? Kind.READ : Kind.WRITE,
+                    micro.keyOf(map.entries().get(i)),
+                    increments == null ? micro.valueOf(number) : increments.valueOf(number));
+        }
+    }
+
+    /** The balances of accounts 0, 1 and so on, as older tests of Jepsen have them. */
+    private static Edn.Fields numbered(Edn.Vec balances) {
+        List<Edn> entries = new ArrayList<>();
+        for (Edn balance : balances.items()) {
+            entries.add(new Edn.Num(entries.size() / 2, balance.line(), balance.column()));
+            entries.add(balance);
+        }
+        return new Edn.Fields(entries, balances.line(), balances.column());
+    }
+
+    /** Adds the operations of a write to all rows, or of a read of them. */
+    private void rows(Event began, @Nullable Event ended) {
+        if (began.functionName().equals("read")) {
+            List<Edn> items =
+                    ended != null && ended.value() instanceof Edn.Vec all ? all.items() : List.of();
+            for (int row = 0; row < items.size(); row++) {
+                builder.add(Kind.READ, builder.keys().of("row" + row), row(items.get(row)));
+            }
+        } else if (began.value() != null) {
+            for (int row = 0; row < rows; row++) {
+                builder.add(
+                        Kind.WRITE, builder.keys().of("row" + row), micro.valueOf(began.value()));
+            }
+        }
+    }
+
+    /** An insert succeeds only if the transaction found neither row of its pair. */
+    private void pair(Event began, boolean succeeded) throws MalformedException {
+        if (!Workloads.isPair(began.value())
+                || !(began.value() instanceof Edn.Vec tuple)
+                || !(tuple.items().get(1) instanceof Edn.Vec rows)) {
+            throw Edn.expected(
+                    began.value() == null ? began.place() : began.value(),
+                    "[key [id nil]] or [key [nil id]]");
+        }
+        String pair = tuple.items().get(0).canonical();
+        int[] keys = {builder.keys().of(pair + "a"), builder.keys().of(pair + "b")};
+        for (int i = 0; succeeded && i < keys.length; i++) {
+            builder.add(Kind.READ_BY_CONDITION, keys[i], Transactions.NOTHING);
+        }
+        int own = rows.items().get(0) instanceof Edn.Nil ? 1 : 0;
+        builder.add(Kind.WRITE, keys[own], micro.valueOf(rows.items().get(own)));
+    }
+
+    /** The value of a row. In Jepsen's tests all rows are -1 at first. */
+    private int row(Edn value) {
+        return value instanceof Edn.Num number && number.number() == -1
+                ? Transactions.NOTHING
+                : micro.valueOf(value);
+    }
+
+    /** Examines all events of registers that only grow, before any of them is added. */
+    void increments(List<Event> events) {
+        increments = new Increments(events, micro, initial);
+        increments.addUnknown(builder);
+    }
+
+    /** Sets the number of rows. */
+    void rows(int number) {
+        rows = number;
+    }
+}

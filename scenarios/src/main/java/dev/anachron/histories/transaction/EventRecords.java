@@ -1,0 +1,109 @@
+package dev.anachron.histories.transaction;
+import dev.anachron.histories.event.Nemesis;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.Moments;
+import dev.anachron.histories.TransactionRecords;
+import dev.anachron.histories.event.Event;
+
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.order.IntList;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.history.Outcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the records of transactions from events. There may be millions, so they are kept as numbers. */
+final class EventRecords implements TransactionRecords {
+    private static final int NONE = -1;
+
+    private final Moments moments = new Moments();
+    private final Nemesis nemesis = new Nemesis();
+    private final Map<String, NodeId> names = new HashMap<>();
+    private final Map<Integer, String> words = new HashMap<>();
+    private final IntList calls = new IntList();
+    private final IntList returns = new IntList();
+    private final IntList lines = new IntList();
+    private final List<@Nullable NodeId> nodes = new ArrayList<>();
+
+    void ofClient(Event event, long nanos) {
+        moments.take(event, nanos);
+    }
+
+    void ofNemesis(Event event, long nanos) {
+        nemesis.take(event, nanos, moments.size());
+    }
+
+    /** @param place the number of the event among those of clients */
+    void began(int transaction, Event event, int place) {
+        while (calls.size() <= transaction) {
+            calls.add(NONE);
+            returns.add(NONE);
+            lines.add(event.place().line());
+            nodes.add(null);
+        }
+        calls.set(transaction, place);
+        noteNode(transaction, event);
+    }
+
+    void ended(int transaction, Outcome outcome, Event event, int place) {
+        returns.set(transaction, place);
+        if (outcome == Outcome.OK) {
+            lines.set(transaction, event.place().line());
+        }
+        noteNode(transaction, event);
+    }
+
+    private void noteNode(int transaction, Event event) {
+        String node = event.node();
+        if (node != null) {
+            nodes.set(transaction, names.computeIfAbsent(node, NodeId::new));
+        }
+    }
+
+    void keepWords(int transaction, Event event) {
+        Edn value = event.value();
+        words.put(
+                transaction,
+                event.functionName()
+                        + (value == null || value instanceof Edn.Nil ? "" : " " + value.text()));
+    }
+
+    @Override
+    public Optional<String> words(int transaction) {
+        return Optional.ofNullable(words.get(transaction));
+    }
+
+    void end() {
+        moments.settle();
+    }
+
+    @Override
+    public boolean timed() {
+        return moments.remark() == null;
+    }
+
+    @Override
+    public List<FaultReport> faults() {
+        return nemesis.faults(moments);
+    }
+
+    @Override
+    public @Nullable Call call(int transaction) {
+        if (transaction >= calls.size() || calls.get(transaction) == NONE) {
+            return null;
+        }
+        int returned = returns.get(transaction);
+
+        return new Call(
+                moments.at(calls.get(transaction)),
+                returned == NONE ? SimTime.NEVER : moments.at(returned),
+                nodes.get(transaction),
+                lines.get(transaction));
+    }
+}

@@ -1,0 +1,339 @@
+package dev.anachron.load.document;
+import dev.anachron.load.section.ClientsReader;
+import dev.anachron.load.section.ToldReader;
+import dev.anachron.load.section.SettingsReader;
+import dev.anachron.load.section.ClusterReader;
+import dev.anachron.load.section.ScriptReader;
+import dev.anachron.load.section.FinalReadsReader;
+import dev.anachron.load.section.NetworkReader;
+import dev.anachron.load.section.Limit;
+
+import dev.anachron.load.knob.KnobsReader;
+import dev.anachron.load.nemesis.NemesisReader;
+import dev.anachron.load.variant.Parameters;
+import dev.anachron.load.variant.WrittenFor;
+import dev.anachron.load.yaml.Changes;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Key;
+import dev.anachron.load.yaml.Names;
+import dev.anachron.text.Place;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Syntax;
+import dev.anachron.load.yaml.Syntax.Defined;
+import dev.anachron.load.yaml.Text;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Entry;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.load.yaml.Tree.Scalar;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the head of a scenario: its name, its question and its variants. */
+public final class ScenarioReader {
+    public static final String LENIENT = "lenient";
+
+    /** The key for the story of the scenario as written, beside those of its variants. */
+    public static final String BASE_STORY = "base-story";
+
+    public static final String PARAMETERS = "parameters";
+    public static final String WRITTEN_FOR = "written-for";
+
+    /** The key for the paths whose values do not matter for the truth of the answer. */
+    public static final String ANSWER_SURVIVES = "answer-survives";
+
+    /** The keys of the head, which is the same for all variants. */
+    private static final List<Key> HEAD = List.of(
+            new Key(
+                    "name",
+                    "Letters, digits and - _ . only. It is part of the path of the result."
+                            + " Required."),
+            new Key("question", "The question that the scenario answers, in one sentence."),
+            new Key(
+                    ToldReader.ANSWER,
+                    Syntax.any(),
+                    "The answer in sentences, with measured values in braces: {stale-reads}. By default it is derived from the run."),
+            new Key(ToldReader.ABOUT, "The measure or promise that the question is about."),
+            new Key("story", "A paragraph for the reader."),
+            new Key(
+                    ToldReader.QUESTIONS,
+                    Syntax.oneOrMore(ToldReader.questionSyntax()),
+                    "Questions in which readers predict what happens."),
+            new Key(
+                    "tags",
+                    Syntax.oneOrMore(Syntax.single()),
+                    "Words by which 'anachron list' finds the scenario."),
+            new Key("seed", "A whole number from which all randomness comes. Default: 1."),
+            new Key(
+                    LENIENT,
+                    Syntax.flag(),
+                    "Whether to run in spite of mistakes that earlier releases ran. Default:"
+                            + " false."));
+
+    /** The keys that variants cannot change. */
+    private static final List<String> FIXED = List.of(
+            "name",
+            "question",
+            ToldReader.ANSWER,
+            ToldReader.ABOUT,
+            ToldReader.QUESTIONS,
+            "tags",
+            "seed",
+            LENIENT);
+
+    /** The names of files in a result beside the folders of its variants. */
+    private static final List<String> FILES =
+            List.of("charts", "report.html", "report.json", "result.json", "scenario.yaml");
+
+    /** The keys that variants can change. */
+    static final List<Key> SETUP = List.of(
+            new Key("duration", "How long the run lasts, for example 10s. Required."),
+            new Key(
+                    "cluster",
+                    Syntax.keys(ClusterReader.DECLARED),
+                    "The nodes and their protocol. Required."),
+            new Key(
+                    "network",
+                    Syntax.keys(NetworkReader.DECLARED),
+                    "The links. Default: 1ms, no loss."),
+            new Key(
+                    "clients",
+                    Syntax.listOf(Syntax.keys(ClientsReader.DECLARED)),
+                    "The clients, which send operations."),
+            new Key(
+                    "script",
+                    Syntax.removable(Syntax.keys(ScriptReader.DECLARED)),
+                    "Single operations at exact moments."),
+            new Key("faults", Syntax.removable(Defined.FAULT), "The faults, each with its moment."),
+            new Key(
+                    FinalReadsReader.KEY,
+                    Syntax.keys(FinalReadsReader.DECLARED),
+                    "Ends the load and all faults, waits, and reads at every node."),
+            new Key("nemesis", Syntax.keys(NemesisReader.DECLARED), "Draws faults from the seed."),
+            new Key(
+                    "expect",
+                    Defined.EXPECT,
+                    "Promises that must hold or break, and bounds for measures. They decide the exit code."),
+            new Key(
+                    "published",
+                    Defined.PUBLISHED,
+                    "Numbers from the literature, with their 'source'. The transcript shows each"
+                            + " beside the run's own, and demands nothing."));
+
+    /** The keys that name, describe and select variants. */
+    private static final List<Key> SELECTION = List.of(
+            new Key(
+                    "base",
+                    "The name of the scenario as written, beside its variants. Default: base."),
+            new Key(BASE_STORY, "What the scenario as written does, in a sentence."),
+            new Key(
+                    PARAMETERS,
+                    Syntax.mapOf(Syntax.mapOf(Syntax.mapOf(Syntax.any()))),
+                    "Choices that --set takes by name. Each choice is a map of paths and values."
+                            + " The first is the default."),
+            new Key(
+                    KnobsReader.KEY,
+                    Syntax.listOf(Syntax.keys(KnobsReader.DECLARED)),
+                    "The settings that readers of the report can change. Default: the length of"
+                            + " the first fault, how reads are answered, and the latency."),
+            new Key("run", Syntax.oneOrMore(Syntax.single()), "The variants to run. Default: all."),
+            new Key(
+                    ANSWER_SURVIVES,
+                    Syntax.oneOrMore(Syntax.single()),
+                    "Changes after which the answer is still true."),
+            new Key(WRITTEN_FOR, "Fingerprints of the set-ups that the text is about."),
+            new Key(
+                    "variants",
+                    Syntax.mapOf(Defined.VARIANT),
+                    "The same scenario with changes, by name. All run with the same seed."));
+
+    /** All top-level keys, in the order of the resolved file. */
+    public static final List<Key> DECLARED =
+            Stream.of(HEAD, SETUP, SELECTION).flatMap(List::stream).toList();
+
+    public static final List<String> KEYS = Key.names(DECLARED);
+
+    public static final long SEED = 1;
+    private static final String BASE = "base";
+    private static final int VARIANTS_AT_MOST = Limit.VARIANTS.most();
+
+    private final Fields top;
+    private final Problems problems;
+
+    public ScenarioReader(Fields top) {
+        this.top = top;
+        this.problems = top.problems();
+    }
+
+    /**
+     * A variant as written.
+     *
+     * @param name its name
+     * @param tree its changes by path; null for the scenario as written
+     */
+    public record Plan(String name, @Nullable Entry tree) {
+        public boolean isBase() {
+            return tree == null;
+        }
+    }
+
+    public String name() {
+        return top.require("name", "my-question", Names::title, "");
+    }
+
+    public String text(String key) {
+        return top.read(key, String::strip, "");
+    }
+
+    /** The question. If it has no question mark, a {@code #} may have cut it off. */
+    public String question() {
+        String question = text("question");
+        Tree written = top.find("question");
+        if (written != null && !question.isEmpty() && !question.matches("(?s).*[?？؟;].*")) {
+            problems.notice(
+                    written.place(),
+                    Text.quoted(question)
+                            + " has no question mark; if a # cut it off, put the question in quotes");
+        }
+        return question;
+    }
+
+    public List<String> tags() {
+        Tree tree = top.find("tags");
+        List<String> tags = new ArrayList<>();
+        for (Tree item : tree == null ? List.<Tree>of() : Fields.items(tree)) {
+            String tag = Fields.scalar(item, Names::title, problems);
+            if (tag != null) {
+                tags.add(tag);
+            }
+        }
+        return tags;
+    }
+
+    public long seed() {
+        return top.read("seed", Quantities::whole, SEED);
+    }
+
+    /** Whether the scenario runs in spite of the mistakes that earlier releases ran. */
+    public boolean lenient() {
+        return top.read(LENIENT, SettingsReader::flag, false);
+    }
+
+    /** The scenario as written, followed by its variants. */
+    public List<Plan> plans() {
+        List<Plan> plans = new ArrayList<>();
+        plans.add(new Plan(top.read("base", Names::title, BASE), null));
+        Set<String> names = new TreeSet<>();
+        names.add(plans.get(0).name().toLowerCase(Locale.ROOT));
+        Tree tree = top.find("variants");
+        if (tree instanceof Mapping mapping) {
+            for (Entry entry : mapping.entries()) {
+                if (isVariant(entry, names)) {
+                    plans.add(new Plan(entry.key(), entry));
+                }
+            }
+            if (mapping.entries().size() > VARIANTS_AT_MOST) {
+                problems.add(
+                        tree.place(),
+                        mapping.entries().size() + " variants; expected at most "
+                                + VARIANTS_AT_MOST);
+                return plans.subList(0, 1);
+            }
+        } else if (tree != null) {
+            problems.add(
+                    tree.place(),
+                    "'variants' is " + tree.kind() + "; expected a map such as"
+                            + " { lease: { cluster.settings.reads: lease } }");
+        }
+        return plans;
+    }
+
+    private boolean isVariant(Entry entry, Set<String> names) {
+        Scalar name = new Scalar(entry.place(), entry.key());
+        if (Fields.scalar(name, Names::title, problems) == null) {
+            return false;
+        }
+        if (FILES.contains(entry.key().toLowerCase(Locale.ROOT))) {
+            problems.add(
+                    entry.place(),
+                    "a variant cannot be called '" + entry.key()
+                            + "', which is a file of the result; expected another name");
+            return false;
+        }
+        // Variants become folders, and some file systems ignore upper and lower case.
+        if (!names.add(entry.key().toLowerCase(Locale.ROOT))) {
+            problems.add(
+                    entry.place(),
+                    "the variant name '" + entry.key() + "' is taken; the scenario as written is"
+                            + " called '" + top.read("base", text -> text, BASE) + "'");
+            return false;
+        }
+        if (!(entry.value() instanceof Mapping mapping)) {
+            if (!entry.value().isNothing()) {
+                problems.add(
+                        entry.value().place(),
+                        "a variant is " + entry.value().kind() + "; expected a map of paths and"
+                                + " values, for example { cluster.settings.reads: lease }");
+            }
+            return entry.value().isNothing();
+        }
+        mapping.entries().forEach(this::checkPath);
+        Changes.noticeLosses(mapping.entries(), problems);
+        return true;
+    }
+
+    private void checkPath(Entry change) {
+        String first = Changes.split(change.key()).get(0);
+        if (FIXED.contains(first) || Key.names(SELECTION).contains(first)) {
+            problems.add(
+                    change.place(),
+                    "a variant cannot change '" + first + "'; expected one of "
+                            + String.join(", ", Key.names(SETUP)));
+        }
+    }
+
+    /** The plans to run, in the order of the file. Unknown names are reported. */
+    public List<Plan> selected(List<Plan> plans, List<String> wanted) {
+        List<Fields.Word> words = new ArrayList<>();
+        for (String name : wanted) {
+            words.add(new Fields.Word(Place.option("--variant " + name), name));
+        }
+        Tree run = top.find("run");
+        if (wanted.isEmpty() && run != null) {
+            words.addAll(Fields.words(run, problems));
+        }
+        List<String> names = plans.stream().map(Plan::name).toList();
+        Set<String> chosen = new TreeSet<>();
+        for (Fields.Word word : words) {
+            chosen.add(word.text());
+            if (!names.contains(word.text())) {
+                problems.unknown(word.place(), "variant", word.text(), names);
+            }
+        }
+        return chosen.isEmpty()
+                ? plans
+                : plans.stream().filter(plan -> chosen.contains(plan.name())).toList();
+    }
+
+    /**
+     * Reports a {@code --set} for keys that name or select variants. It may only add a variant, or
+     * change what one says.
+     */
+    public static boolean settable(Entry change, Problems problems) {
+        List<String> path = Changes.split(change.key());
+        String first = path.get(0);
+        boolean ofVariant = first.equals("variants") && path.size() >= 2;
+        if (Key.names(SELECTION).contains(first) && !ofVariant) {
+            problems.add(
+                    change.place(),
+                    "--set cannot change '" + first + "'; it changes what all variants start from");
+            return false;
+        }
+        return true;
+    }
+}

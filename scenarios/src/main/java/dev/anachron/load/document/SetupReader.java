@@ -1,0 +1,160 @@
+package dev.anachron.load.document;
+import dev.anachron.load.section.ClientsReader;
+import dev.anachron.load.section.MessageTypes;
+import dev.anachron.load.section.CaptionsReader;
+import dev.anachron.load.section.Catalogues;
+import dev.anachron.load.section.PublishedReader;
+import dev.anachron.load.section.Moments;
+import dev.anachron.load.section.ClusterReader;
+import dev.anachron.load.section.ScriptReader;
+import dev.anachron.load.section.FinalReadsReader;
+import dev.anachron.load.section.ExpectReader;
+import dev.anachron.load.section.NetworkReader;
+import dev.anachron.load.section.Parties;
+import dev.anachron.load.section.VersionsReader;
+import dev.anachron.load.section.FaultsReader;
+
+import dev.anachron.base.Shards;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Checker;
+import dev.anachron.check.Checkers;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
+import dev.anachron.load.Problem;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.text.Place;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.report.NoStorms;
+import dev.anachron.scenario.Caption;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Scenario.Published;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.ClientPlan;
+import dev.anachron.scenario.Setup.Cluster;
+import dev.anachron.scenario.Setup.Links;
+import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.scenario.Setup.ScriptStep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the set-up of a variant, so everything except the scenario's head. */
+public final class SetupReader {
+    private final Catalogues catalogues;
+    private final Problems problems;
+    private final CaptionsReader captions = new CaptionsReader();
+    /** The checkers that apply to clients of this cluster. */
+    private List<Checker> fitting;
+
+    public SetupReader(Catalogues catalogues, Problems problems) {
+        this.catalogues = catalogues;
+        this.problems = problems;
+        this.fitting = catalogues.checkers();
+    }
+
+    /** The set-up; null if there is a problem. There may also be problems if it is not null. */
+    public @Nullable Setup setup(Mapping tree) {
+        Fields top = Fields.of(tree, "a scenario", ScenarioReader.KEYS, problems);
+        if (top == null) {
+            return null;
+        }
+        long duration = top.require("duration", "10s", Quantities::positiveDuration, SimTime.NEVER);
+        ClusterReader clusterReader = ClusterReader.of(top);
+        int before = problems.all().size();
+        List<String> nodes = clusterReader == null ? new ArrayList<>() : clusterReader.nodes();
+        Shards shards = clusterReader == null ? Shards.UNDIVIDED : clusterReader.shards(nodes);
+        boolean nodesCertain = !nodes.isEmpty() && problems.all().size() == before;
+        ClientsReader clientsReader = new ClientsReader(top.find("clients"), nodes, problems);
+        Parties named = new Parties(
+                nodes,
+                clientsReader.names(),
+                clientsReader.groups(),
+                nodesCertain && clientsReader.complete(),
+                new TreeMap<>(),
+                shards);
+        NetworkReader networkReader = NetworkReader.of(top.find("network"), named, problems);
+        Parties parties = named.in(networkReader.regions());
+        Setup.FinalReads finalReads =
+                FinalReadsReader.read(top.find(FinalReadsReader.KEY), duration, problems);
+        Moments moments = new Moments(duration, finalReads.healNanos());
+        Cluster cluster = clusterReader == null
+                ? null
+                : clusterReader.read(parties, moments, catalogues.protocols());
+        if (cluster != null) {
+            boolean transactions = cluster.transactions();
+            fitting = catalogues.checkers().stream()
+                    .filter(checker -> checker == Checkers.DURABILITY
+                            || checker == Checkers.NO_EXCEPTIONS
+                            || checker == NoStorms.CHECKER
+                            || Checkers.TRANSACTIONS.contains(checker) == transactions)
+                    .toList();
+        }
+        MessageTypes types = cluster == null
+                ? MessageTypes.unknown(problems)
+                : MessageTypes.of(cluster.protocol(), problems);
+        Links network =
+                networkReader.read(types, cluster != null && cluster.protocol().reliesOnOrder());
+        List<ClientPlan> clients = clientsReader.read(parties, catalogues.workloads(), cluster);
+        List<ScriptStep> script = new ScriptReader(problems, parties, moments, cluster, captions)
+                .read(top.find("script"), clients);
+        List<String> versions =
+                cluster == null ? List.of() : List.copyOf(cluster.versions().keySet());
+        List<PlannedFault> faults = new FaultsReader(
+                        problems, parties, moments, types, versions, captions)
+                .read(top.find("faults"), catalogues.faults());
+        if (cluster != null && problems.isEmpty()) {
+            cluster.versions()
+                    .forEach((name, version) ->
+                            checkOperations(name, cluster.as(version), top, parties, moments));
+        }
+        return cluster == null
+                ? null
+                : new Setup(duration, cluster, network, clients, script, faults, finalReads);
+    }
+
+    /** Reads the clients and the script again, since each version must serve them as the cluster does. */
+    private void checkOperations(
+            String version, Cluster cluster, Fields top, Parties parties, Moments moments) {
+        Problems found = new Problems();
+        List<ClientPlan> clients = new ClientsReader(top.find("clients"), parties.nodes(), found)
+                .read(parties, catalogues.workloads(), cluster);
+        new ScriptReader(found, parties, moments, cluster, new CaptionsReader())
+                .read(top.find("script"), clients);
+        for (Problem problem : found.all()) {
+            Place place = new Place(problem.file(), problem.line(), problem.column());
+            VersionsReader.report(version, place, problem.text(), problems);
+        }
+    }
+
+    /** The notes of the set-up that was read last. */
+    public List<Caption> captions() {
+        return captions.captions();
+    }
+
+    public List<Published> published(Mapping tree) {
+        Tree published = tree.value("published");
+        return published == null
+                ? List.of()
+                : new PublishedReader(problems, measures(published)).read(published);
+    }
+
+    public List<Expectation> expectations(Mapping tree) {
+        Tree expect = tree.value("expect");
+        return expect == null
+                ? List.of()
+                : new ExpectReader(problems, catalogues.checkers(), fitting, measures(expect))
+                        .read(expect);
+    }
+
+    private List<Measure> measures(@Nullable Tree named) {
+        Stream<String> names = named instanceof Mapping mapping
+                ? mapping.entries().stream().map(Tree.Entry::key)
+                : Stream.empty();
+        return Measures.with(catalogues.measures(), names);
+    }
+}

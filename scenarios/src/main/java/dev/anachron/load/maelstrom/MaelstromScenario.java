@@ -1,0 +1,178 @@
+package dev.anachron.load.maelstrom;
+
+import dev.anachron.load.yaml.Quantities;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
+import dev.anachron.load.Draft;
+import dev.anachron.program.MaelstromWorkload;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Writes the scenario for a test of Maelstrom. Places are in its src/maelstrom. */
+public final class MaelstromScenario {
+    /** Before the final reads (core.clj). */
+    private static final long WAIT_NANOS = 10 * SimTime.SECOND;
+
+    /** How long a client waits for an answer (client.clj). */
+    private static final long TIMEOUT_NANOS = 5 * SimTime.SECOND;
+
+    /** Jepsen's targets of a partition, without {@code minority-third}, which is the first for up to six nodes. */
+    private static final List<String> PARTITIONS =
+            List.of("one", "random-halves", "majorities-ring");
+
+    private final TestOptions test;
+    private final long seed;
+
+    public MaelstromScenario(TestOptions test, long seed) {
+        this.test = test;
+        this.seed = seed;
+    }
+
+    public String yaml() {
+        List<String> lines = new ArrayList<>(List.of(
+                "name: maelstrom-" + test.workload().text,
+                "question: Does the program keep the promise of Maelstrom's workload "
+                        + test.workload().text + "?",
+                "seed: " + seed,
+                "duration: "
+                        + Quantities.durationText(test.timeLimitNanos()
+                                + (readsInTheEnd() ? WAIT_NANOS : 0)
+                                + timeoutNanos()),
+                "cluster:",
+                "  protocol: program",
+                "  nodes: "
+                        + test.nodes().stream()
+                                .map(node -> "'" + node.replace("'", "''") + "'")
+                                .toList(),
+                "  settings: { " + settings() + " }",
+                "network: { latency: " + latency() + ", clients: 50us, fifo: " + isConstant()
+                        + " }",
+                "clients:",
+                "  - { " + clients() + " }"));
+        promises().stream().limit(1).forEach(promise -> lines.add(2, "about: " + promise));
+        if (readsInTheEnd()) {
+            lines.add("final-reads: { heal: " + Quantities.durationText(test.timeLimitNanos()) + ", wait: "
+                    + Quantities.durationText(WAIT_NANOS) + " }");
+        }
+        List<String> partitions = partitions();
+        if (!partitions.isEmpty()) {
+            lines.add("faults: " + partitions);
+        }
+        lines.add("expect: { " + String.join(", ", expectations()) + " }");
+        return lines.stream().collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private boolean readsInTheEnd() {
+        return promises().contains("nothing-lost") || test.workload() == MaelstromWorkload.KAFKA;
+    }
+
+    private List<String> promises() {
+        return switch (test.workload()) {
+            case ECHO -> List.of();
+            case UNIQUE_IDS -> List.of("unique-ids");
+            case BROADCAST, G_SET, G_COUNTER, PN_COUNTER -> List.of("nothing-lost");
+            case LIN_KV -> List.of("linearizable");
+            case KAFKA -> List.of("ordered-logs");
+            case TXN_RW_REGISTER, TXN_LIST_APPEND -> test.models();
+        };
+    }
+
+    private List<String> expectations() {
+        List<String> all = new ArrayList<>();
+        promises().forEach(promise -> all.add(promise + ": holds"));
+        double availability = test.workload() == MaelstromWorkload.ECHO ? 1 : test.availability();
+        if (availability > 0) {
+            all.add("ok-fraction: \">= " + Digits.text(availability, 9) + "\"");
+        }
+        all.add("ok-fraction.min: \"> 0\"");
+        return all;
+    }
+
+    /** A service answers after two latencies. */
+    private String settings() {
+        return "workload: " + test.workload().text
+                + (test.workload() == MaelstromWorkload.BROADCAST
+                        ? ", topology: " + test.topology()
+                        : "")
+                + ", service-latency: "
+                + (test.latencyMillis() == 0 ? "500us" : 2 * test.latencyMillis() + "ms")
+                + ", log-messages: true, strict-start: true";
+    }
+
+    private boolean isConstant() {
+        return test.distribution().equals("constant") || test.latencyMillis() == 0;
+    }
+
+    /** Without any latency no two operations would overlap, as they do on a real machine. */
+    private String latency() {
+        long millis = test.latencyMillis();
+        if (millis == 0) {
+            return "{ uniform: 100us..500us }";
+        }
+        return switch (test.distribution()) {
+            case "uniform" -> "{ uniform: 1us.." + 2 * millis + "ms }";
+            case "exponential" -> "{ exponential: { mean: " + millis + "ms } }";
+            default -> millis + "ms";
+        };
+    }
+
+    private long timeoutNanos() {
+        return test.workload() == MaelstromWorkload.LIN_KV
+                ? Math.max(
+                        SimTime.SECOND,
+                        10 * test.latencyMillis() * SimTime.MILLI) // workload/lin_kv.clj
+                : TIMEOUT_NANOS;
+    }
+
+    private String clients() {
+        return "name: c, count: " + test.clients() + ", sees: round-robin, workload: " + workload()
+                + ", rate: " + Digits.text(test.perSecond() / test.clients(), 6) + "/s"
+                + (readsInTheEnd() ? "" : ", until: " + Quantities.durationText(test.timeLimitNanos()))
+                + ", timeout: " + Quantities.durationText(timeoutNanos());
+    }
+
+    private String workload() {
+        TestOptions.Keys keys = test.keys();
+        String logs = "keys: " + keys.count() + ", writes-per-key: " + keys.writesPerKey();
+        return switch (test.workload()) {
+            case ECHO -> "{ register: { reads: 0% } }";
+            case UNIQUE_IDS -> "unique-ids";
+            case BROADCAST, G_SET -> "{ cart: { reads: 50%, removals: 0% } }";
+            // Its generator drops the negative half of the additions.
+            case G_COUNTER -> "{ counter: { reads: 67%, sums: false, deltas: 0..4 } }";
+            case PN_COUNTER -> "{ counter: { sums: false, deltas: -5..4 } }";
+            case LIN_KV -> "{ register: { keys: " + keys.count() + ", cas: 67% } }";
+            case KAFKA -> "{ kafka: { " + logs + " } }";
+            case TXN_RW_REGISTER ->
+                "{ rw-register: { " + logs + ", statements: " + keys.statements() + " } }";
+            case TXN_LIST_APPEND ->
+                "{ list-append: { " + logs + ", statements: " + keys.statements() + " } }";
+        };
+    }
+
+    /** Partitions begin and end in turn, each after up to twice the interval, as with Jepsen's {@code stagger}. */
+    private List<String> partitions() {
+        List<String> faults = new ArrayList<>();
+        long intervalMillis = test.partitionsEveryNanos() / SimTime.MILLI;
+        long endMillis = test.timeLimitNanos() / SimTime.MILLI;
+        if (intervalMillis == 0 || test.nodes().size() < 2) {
+            return faults;
+        }
+        RandomStream random = RandomStream.root(seed).child("partitions");
+        // The first one comes in time, so that no test passes for lack of it.
+        long at = random.nextLong(Math.max(1, Math.min(2 * intervalMillis, endMillis / 2)));
+        while (at < endMillis) {
+            long length = Math.min(random.between(1, 2 * intervalMillis), endMillis - at);
+            String kind =
+                    random.pick(test.nodes().size() > 3 ? PARTITIONS : PARTITIONS.subList(0, 1));
+            faults.add("{ at: " + Quantities.durationText(at * SimTime.MILLI) + ", for: "
+                    + Quantities.durationText(length * SimTime.MILLI) + ", partition: " + kind + " }");
+            at += length + random.between(1, 2 * intervalMillis);
+        }
+        return faults;
+    }
+}

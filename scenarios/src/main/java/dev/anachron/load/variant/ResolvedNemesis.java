@@ -1,0 +1,284 @@
+package dev.anachron.load.variant;
+import dev.anachron.load.nemesis.Nemesis;
+import dev.anachron.load.nemesis.NemesisReader;
+import dev.anachron.load.nemesis.NemesisKind;
+import dev.anachron.load.nemesis.NemesisFaults;
+
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.Shards;
+import dev.anachron.base.SimTime;
+import dev.anachron.load.nemesis.NemesisFaults.Strike;
+import dev.anachron.load.section.Catalogues;
+import dev.anachron.load.section.ClusterReader;
+import dev.anachron.load.section.Parties;
+import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.yaml.Changes;
+import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.Span;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Tree.Entry;
+import dev.anachron.load.yaml.Tree.Items;
+import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.load.yaml.Tree.Scalar;
+import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.scenario.Drawn;
+import dev.anachron.scenario.Drawn.Value;
+import dev.anachron.workload.WorkloadKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scenario without a nemesis: its random choices are replaced by the faults and settings that it
+ * draws from the seed.
+ *
+ * @param tree the scenario
+ * @param drawn the choices
+ */
+public record ResolvedNemesis(Mapping tree, Drawn drawn) {
+    private static final String NEMESIS = "nemesis";
+    private static final String EXPECT = "expect";
+    private static final String CONVERGED = "converged-after";
+    private static final String READS = "reads";
+    private static final double EVEN = 0.5;
+
+    /**
+     * Draws the choices. A scenario without a nemesis, or with one that cannot be read, stays as it
+     * is.
+     */
+    public static ResolvedNemesis of(
+            Mapping tree, long seed, Catalogues catalogues, Problems problems) {
+        Entry section = tree.find(NEMESIS);
+        Mapping without = tree.without(NEMESIS);
+        if (section == null || section.value().isNothing()) {
+            return new ResolvedNemesis(without, Drawn.NOTHING);
+        }
+        Problems reported = new Problems(); // reported when the run is read
+        Fields top = Fields.of(without, "a scenario", ScenarioReader.KEYS, reported);
+        ClusterReader cluster = top == null ? null : ClusterReader.of(top);
+        List<String> nodes = cluster == null ? List.of() : cluster.nodes();
+        Shards shards = cluster == null ? Shards.UNDIVIDED : cluster.shards(nodes);
+        long duration = top == null ? 0 : top.read("duration", Quantities::positiveDuration, 0L);
+        if (!reported.isEmpty() || nodes.isEmpty() || duration == 0) {
+            return new ResolvedNemesis(without, Drawn.NOTHING);
+        }
+        Nemesis nemesis = NemesisReader.read(section.value(), duration, shards, problems);
+        return nemesis == null
+                ? new ResolvedNemesis(without, Drawn.NOTHING)
+                : new Decision(nemesis, section, seed, problems).of(without, shards, catalogues);
+    }
+
+    /** Draws all choices, each from a stream of its own. */
+    private static final class Decision {
+        private final Nemesis nemesis;
+        private final Entry section;
+        private final RandomStream random;
+        private final Problems problems;
+        private final List<Value> values = new ArrayList<>();
+
+        Decision(Nemesis nemesis, Entry section, long seed, Problems problems) {
+            this.nemesis = nemesis;
+            this.section = section;
+            this.random = RandomStream.root(seed).child(NEMESIS);
+            this.problems = problems;
+        }
+
+        ResolvedNemesis of(Mapping tree, Shards named, Catalogues catalogues) {
+            RandomStream swarm = random.child("swarm");
+            Shards shards = shards(tree, named, swarm.child("nodes"));
+            Mapping changed = shards.equals(named)
+                    ? tree
+                    : changed(
+                            tree,
+                            "cluster.nodes",
+                            Integer.toString(shards.all().get(0).nodes().size()));
+            changed = latency(changed, swarm.child("latency"));
+            changed = reads(changed, catalogues.workloads(), swarm.child(READS));
+            List<NemesisKind> kinds = kinds(swarm.child("kinds"));
+            List<String> core = nemesis.core() ? NemesisFaults.core(shards, random) : List.of();
+            if (nemesis.core()) {
+                value("core", inOrder(core, shards));
+            }
+            List<Tree> faults = faults(kinds, shards, core);
+            if (!faults.isEmpty()) {
+                changed = changed(changed, "faults.+", new Items(section.place(), faults));
+            }
+            return new ResolvedNemesis(
+                    converging(changed),
+                    new Drawn(values, faults.stream().map(TreeWriter::flow).toList()));
+        }
+
+        private static String inOrder(List<String> core, Shards shards) {
+            return shards.all().stream()
+                    .flatMap(shard -> Parties.names(shard.nodes()).stream())
+                    .filter(core::contains)
+                    .collect(Collectors.joining(" "));
+        }
+
+        private void value(String name, String text) {
+            values.add(new Value(name, text));
+        }
+
+        private Shards shards(Mapping tree, Shards named, RandomStream chance) {
+            List<Integer> sizes = nemesis.swarm().nodes();
+            if (sizes.isEmpty()) {
+                return named;
+            }
+            if (named.divided()) {
+                problems.add(
+                        section.place(),
+                        "the nemesis draws how many nodes there are, and these are divided into"
+                                + " shards; expected no 'nodes' in its swarm");
+                return named;
+            }
+            if (tree.value("cluster") instanceof Mapping cluster
+                    && !(cluster.value("nodes") instanceof Scalar)) {
+                problems.add(
+                        cluster.place(),
+                        "the nemesis draws how many nodes there are, and these have names; expected"
+                                + " a number of nodes");
+                return named;
+            }
+            int size = chance.pick(sizes);
+            value("nodes", Integer.toString(size));
+            List<String> nodes = new ArrayList<>();
+            for (int i = 1; i <= size; i++) {
+                nodes.add("n" + i);
+            }
+            return Shards.undivided(Parties.ids(nodes));
+        }
+
+        private Mapping changed(Mapping tree, String path, String text) {
+            return changed(tree, path, new Scalar(section.place(), text));
+        }
+
+        private Mapping changed(Mapping tree, String path, Tree value) {
+            return Changes.apply(tree, new Entry(section.place(), path, value), problems);
+        }
+
+        private Mapping latency(Mapping tree, RandomStream chance) {
+            List<Tree> choices = nemesis.swarm().latency();
+            if (choices.isEmpty()) {
+                return tree;
+            }
+            Tree latency = chance.pick(choices);
+            value("latency", TreeWriter.flow(latency));
+            return changed(tree, "network.latency", latency);
+        }
+
+        private Mapping reads(Mapping tree, List<WorkloadKind> workloads, RandomStream chance) {
+            Span range = nemesis.swarm().reads();
+            if (range == null) {
+                return tree;
+            }
+            String reads = NemesisKind.Unit.SHARE.text(chance.between(range.low(), range.high()));
+            value(READS, reads);
+            List<String> reading = workloads.stream()
+                    .filter(kind ->
+                            kind.settings().stream().anyMatch(s -> s.name().equals(READS)))
+                    .map(WorkloadKind::name)
+                    .toList();
+            Mapping changed = tree;
+            List<Tree> clients =
+                    tree.value("clients") instanceof Items items ? items.items() : List.of();
+            for (int i = 0; i < clients.size(); i++) {
+                Tree workload = clients.get(i) instanceof Mapping client
+                        ? reading(client.value("workload"), reading, reads)
+                        : null;
+                if (workload != null) {
+                    changed = changed(changed, "clients." + (i + 1) + ".workload", workload);
+                }
+            }
+            if (changed.equals(tree)) {
+                problems.add(
+                        section.place(),
+                        "the nemesis draws the share of reads, and no client has a workload with"
+                                + " one; expected no 'reads'");
+            }
+            return changed;
+        }
+
+        /** The workload with this share of reads; null if it has no such setting. */
+        private @Nullable Tree reading(
+                @Nullable Tree workload, List<String> reading, String reads) {
+            Mapping nothing = new Mapping(section.place(), List.of());
+            Entry entry = null;
+            if (workload instanceof Scalar name) {
+                entry = new Entry(name.place(), String.valueOf(name.text()), nothing);
+            } else if (workload instanceof Mapping map && map.entries().size() == 1) {
+                entry = map.entries().get(0);
+            }
+            if (entry == null || !reading.contains(entry.key())) {
+                return null;
+            }
+            Mapping settings = entry.value() instanceof Mapping given ? given : nothing;
+            Scalar share = new Scalar(section.place(), reads);
+            return new Mapping(
+                    entry.place(),
+                    List.of(new Entry(
+                            entry.place(),
+                            entry.key(),
+                            settings.with(new Entry(section.place(), READS, share)))));
+        }
+
+        /**
+         * Switches each kind of fault on or off. At least one stays on, including one that can stop
+         * a node if this is required.
+         */
+        private List<NemesisKind> kinds(RandomStream chance) {
+            List<NemesisKind> kinds = NemesisKind.ALL.stream()
+                    .filter(kind -> nemesis.kinds().containsKey(kind.name()))
+                    .toList();
+            if (!nemesis.swarm().kinds()) {
+                return kinds;
+            }
+            List<Lot> lots = kinds.stream()
+                    .map(kind -> new Lot(kind, chance.child(kind.name()).nextDouble()))
+                    .toList();
+            Lot best = lots.stream()
+                    .filter(lot -> lot.kind().forGood() || !nemesis.core())
+                    .max(Comparator.comparingDouble(Lot::luck))
+                    .orElseThrow();
+            return lots.stream()
+                    .filter(lot -> lot.luck() >= EVEN || lot.equals(best))
+                    .map(Lot::kind)
+                    .toList();
+        }
+
+        /** The number that a kind drew when it was switched on or off. */
+        private record Lot(NemesisKind kind, double luck) {}
+
+        private List<Tree> faults(List<NemesisKind> kinds, Shards shards, List<String> core) {
+            value("kinds", kinds.stream().map(NemesisKind::name).collect(Collectors.joining(", ")));
+            List<Strike> strikes = new ArrayList<>();
+            try {
+                strikes.addAll(NemesisFaults.draw(nemesis, kinds, shards, core, random));
+            } catch (IllegalArgumentException e) {
+                problems.add(section.place(), String.valueOf(e.getMessage()));
+            }
+            SortedMap<String, Integer> counts = new TreeMap<>();
+            strikes.forEach(strike -> counts.merge(strike.kind().name(), 1, Integer::sum));
+            String byKind = counts.entrySet().stream()
+                    .map(entry -> entry.getValue() + " " + entry.getKey())
+                    .collect(Collectors.joining(", "));
+            value("faults", strikes.size() + (byKind.isEmpty() ? "" : ": " + byKind));
+            return strikes.stream().map(Strike::tree).toList();
+        }
+
+        /** Adds the demand for convergence. Expectations of the scenario itself have precedence. */
+        private Mapping converging(Mapping tree) {
+            Long within = nemesis.convergeNanos();
+            boolean said = tree.value(EXPECT) instanceof Mapping mapping
+                    && mapping.find(CONVERGED) != null;
+            return within == null || said
+                    ? tree
+                    : changed(tree, EXPECT + "." + CONVERGED, "<= " + SimTime.span(within));
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.anachron.plugin;
+
+import dev.anachron.spi.Protocol;
+import dev.anachron.text.Characters;
+import dev.anachron.text.MalformedException;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+
+/** The classes compiled from source files, in folders that exist during one command. */
+final class Compiled implements AutoCloseable {
+    static final String NO_COMPILER = "this Java has no compiler; use a JDK, or give a jar";
+
+    private final List<Path> folders = new ArrayList<>();
+
+    /** A source file in any encoding. */
+    private static final class SourceText extends SimpleJavaFileObject {
+        private final String text;
+
+        SourceText(Path source) throws IOException, UnusableProtocolException {
+            super(source.toUri(), Kind.SOURCE);
+            StringBuilder read = new StringBuilder();
+            try (InputStream in = Files.newInputStream(source)) {
+                Characters characters = new Characters(in);
+                while (characters.peek() != Characters.END) {
+                    read.appendCodePoint(characters.read());
+                }
+            } catch (MalformedException e) {
+                throw new UnusableProtocolException(
+                        source, "line " + e.line() + ", column " + e.column() + ": " + e.what());
+            }
+            this.text = read.toString();
+        }
+
+        @Override
+        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+            return text;
+        }
+    }
+
+    /** The folder with the classes of a file. */
+    Path classesOf(Path place) throws UnusableProtocolException {
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        if (compiler == null) {
+            throw new UnusableProtocolException(place, NO_COMPILER);
+        }
+        try {
+            Path classes = Files.createTempDirectory("anachron-classes");
+            folders.add(classes);
+            compile(compiler, place, classes);
+            return classes;
+        } catch (IOException e) {
+            throw new UnusableProtocolException(place, "it cannot be compiled: " + e.getMessage());
+        }
+    }
+
+    private static void compile(JavaCompiler compiler, Path source, Path classes)
+            throws IOException, UnusableProtocolException {
+        DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
+        List<String> options = List.of(
+                "-proc:none", "-parameters", "-g", "-cp", classPath(), "-d", classes.toString());
+        boolean good;
+        JavaFileObject text = new SourceText(source);
+        try (StandardJavaFileManager files =
+                compiler.getStandardFileManager(found, Locale.ROOT, StandardCharsets.UTF_8)) {
+            good = compiler.getTask(null, files, found, options, null, List.of(text))
+                    .call();
+        }
+        if (!good) {
+            throw new UnusableProtocolException(
+                    source,
+                    "it does not compile:"
+                            + found.getDiagnostics().stream()
+                                    .filter(one -> one.getKind() == Diagnostic.Kind.ERROR)
+                                    .map(one -> "\n  " + source + ":" + one.getLineNumber() + ":"
+                                            + one.getColumnNumber() + ": "
+                                            + one.getMessage(Locale.ROOT))
+                                    .collect(Collectors.joining()));
+        }
+    }
+
+    /** A host such as Spark loads our jar by itself, so Java's class path may lack it. */
+    private static String classPath() throws IOException {
+        String path = System.getProperty("java.class.path");
+        CodeSource code = Protocol.class.getProtectionDomain().getCodeSource();
+        if (code == null || !code.getLocation().getProtocol().equals("file")) {
+            return path;
+        }
+        try {
+            return path + File.pathSeparator + Path.of(code.getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Path folder : folders) {
+            try (Stream<Path> all = Files.walk(folder)) {
+                all.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+            }
+        }
+    }
+}

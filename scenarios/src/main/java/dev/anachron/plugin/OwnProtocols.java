@@ -1,0 +1,238 @@
+package dev.anachron.plugin;
+
+import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.program.Program;
+import dev.anachron.program.ProgramProtocol;
+import dev.anachron.protocol.Protocols;
+import dev.anachron.report.JarChecksum;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.spi.Protocol;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The protocols of the user: every class in a jar, a folder of classes or a source file that
+ * implements {@link Protocol} and has a constructor without parameters. Scenarios can name them
+ * until this object is closed.
+ */
+public final class OwnProtocols implements AutoCloseable {
+    private static final String SOURCE = ".java";
+
+    /**
+     * The jars and folders in use, for a second Java process and for commands that repeat a run.
+     */
+    private static volatile List<Path> inUse = List.of();
+
+    private static volatile List<String> namesInUse = List.of();
+
+    private static volatile @Nullable OwnProtocols open;
+
+    private final List<Place> found = new ArrayList<>();
+    private final List<JarChecksum> jars = new ArrayList<>();
+
+    private boolean asserts;
+
+    private final List<Protocol> added = new ArrayList<>();
+    /**
+     * Null without source files, since a Java installation without a compiler lacks the classes
+     * that this one needs.
+     */
+    private @Nullable Compiled compiled;
+
+    private final JavaProtocols classes = new JavaProtocols();
+
+    private final List<String> arguments;
+
+    private OwnProtocols(List<String> arguments) {
+        this.arguments = List.copyOf(arguments);
+    }
+
+    /** The jars and folders whose protocols scenarios can name now. */
+    public static List<Path> inUse() {
+        return inUse;
+    }
+
+    /** Whether they host a library. */
+    public static boolean hostLibrary() {
+        OwnProtocols own = open;
+        return own != null && own.classes.areRewritten();
+    }
+
+    /** The jars among them. */
+    public static List<JarChecksum> jars() {
+        OwnProtocols own = open;
+        return own == null ? List.of() : List.copyOf(own.jars);
+    }
+
+    /** The names of these protocols. */
+    public static List<String> namesInUse() {
+        return namesInUse;
+    }
+
+    /** The last line of a user's protocol in a stack trace; null if there is none. */
+    public static @Nullable String lineAtFault(Throwable failure) {
+        return Stream.of(failure.getStackTrace())
+                .filter(frame -> JavaProtocols.LOADER.equals(frame.getClassLoaderName()))
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName() + " ("
+                        + frame.getFileName() + ":" + frame.getLineNumber() + ")")
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Loads the protocols from all these jars, folders and source files. */
+    public static OwnProtocols from(List<Path> places) throws UnusableProtocolException {
+        return from(places, List.of());
+    }
+
+    /** The arguments of the program in use. */
+    public static List<String> argumentsInUse() {
+        OwnProtocols own = open;
+        return own == null ? List.of() : own.arguments;
+    }
+
+    /** As {@link #from(List)}, with arguments for the program among them. */
+    public static OwnProtocols from(List<Path> places, List<String> arguments)
+            throws UnusableProtocolException {
+        OwnProtocols own = new OwnProtocols(arguments);
+        if (places.isEmpty()) {
+            return own;
+        }
+        try {
+            own.load(places);
+        } catch (UnusableProtocolException e) {
+            own.close();
+            throw e;
+        }
+        open = own;
+        inUse = List.copyOf(places);
+        namesInUse = own.added.stream().map(Protocol::name).toList();
+        return own;
+    }
+
+    /**
+     * Loads the user's classes again, now with their {@code assert} statements checked. Only runs in which a failed one crashes
+     * its node need that; others go on ignoring them, as Java does.
+     *
+     * @return whether there are new classes, for which scenarios must be loaded again
+     */
+    public static boolean checkAssertions() {
+        OwnProtocols own = open;
+        if (own == null || own.asserts || own.found.isEmpty()) {
+            return false;
+        }
+        own.asserts = true;
+        List<Protocol> ofJava = own.added.stream()
+                .filter(one -> !(one instanceof ProgramProtocol))
+                .toList();
+        ofJava.forEach(Protocols::remove);
+        own.added.removeAll(ofJava);
+        try {
+            own.classes.close();
+            own.loadClasses();
+        } catch (IOException | UnusableProtocolException e) {
+            throw new IllegalStateException("what was loaded cannot be loaded again", e);
+        }
+        return true;
+    }
+
+    private void load(List<Path> places) throws UnusableProtocolException {
+        for (Path place : places) {
+            Program program = Program.in(place);
+            if (program != null) {
+                add(place, protocolOf(place, program.with(arguments)));
+            } else if (found.stream().anyMatch(other -> other.given().equals(place))) {
+                throw new UnusableProtocolException(place, "it is given twice");
+            } else {
+                Place ofJava = Place.of(place, classesOf(place));
+                found.add(ofJava);
+                jars.addAll(ofJava.checksums());
+            }
+        }
+        if (!found.isEmpty()) {
+            loadClasses();
+        }
+    }
+
+    private void loadClasses() throws UnusableProtocolException {
+        for (ProtocolFinder.Found one : classes.load(found, asserts)) {
+            try {
+                Protocols.add(one.protocol());
+            } catch (IllegalArgumentException e) {
+                throw new UnusableProtocolException(one.place(), String.valueOf(e.getMessage()));
+            }
+            added.add(one.protocol());
+        }
+    }
+
+    private static ProgramProtocol protocolOf(Path place, Program program)
+            throws UnusableProtocolException {
+        try {
+            return new ProgramProtocol(program);
+        } catch (MisbehavedProgramException e) {
+            throw new UnusableProtocolException(place, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void add(Path place, ProgramProtocol program) throws UnusableProtocolException {
+        if (added.stream().anyMatch(ProgramProtocol.class::isInstance)) {
+            throw new UnusableProtocolException(
+                    place, "there is a program already, and all nodes run the same");
+        }
+        Protocols.add(program);
+        added.add(program);
+    }
+
+    /** Remarks for the user about the runs of programs. */
+    public List<String> remarks() {
+        return added.stream()
+                .filter(ProgramProtocol.class::isInstance)
+                .flatMap(program -> ((ProgramProtocol) program).remarks().stream())
+                .toList();
+    }
+
+    private Path classesOf(Path place) throws UnusableProtocolException {
+        if (!Files.exists(place)) {
+            throw new UnusableProtocolException(place, "there is no such file or folder");
+        }
+        if (!place.toString().endsWith(SOURCE)) {
+            return place;
+        }
+        try {
+            if (compiled == null) {
+                compiled = new Compiled();
+            }
+            return compiled.classesOf(place);
+        } catch (NoClassDefFoundError e) {
+            throw new UnusableProtocolException(place, Compiled.NO_COMPILER);
+        }
+    }
+
+    @Override
+    public void close() {
+        added.forEach(Protocols::remove);
+        open = null;
+        inUse = List.of();
+        namesInUse = List.of();
+        try {
+            classes.close();
+            if (compiled != null) {
+                compiled.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether a scenario must be loaded again, since the classes that it needs have changed; see {@link #checkAssertions}. */
+    public static boolean changeFor(Scenario scenario) {
+        return scenario.variants().stream()
+                        .anyMatch(variant -> variant.setup().cluster().work().exceptionsCrash())
+                && checkAssertions();
+    }
+}

@@ -1,0 +1,134 @@
+package dev.anachron.run;
+
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.codec.json.JsonObject;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.course.AllowedSetting;
+import dev.anachron.load.course.Exercise;
+import dev.anachron.load.course.Syllabus.Lesson;
+import dev.anachron.load.course.Syllabus.Question;
+import dev.anachron.load.course.SyllabusReader;
+import dev.anachron.load.knob.Knob;
+import dev.anachron.scenario.Setup;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the data with which a page can run its scenario: the request that created the page, and
+ * its knobs, as JSON.
+ */
+public final class Embedded {
+    private Embedded() {}
+
+    /**
+     * The request of a page.
+     *
+     * @param name the scenario's name in commands
+     * @param seed the seed that was used
+     */
+    public static String of(
+            Source source, Overrides overrides, String name, String version, long seed)
+            throws InvalidScenarioException {
+        return of(source, overrides, name, version, seed, false, null);
+    }
+
+    /**
+     * The request of a page.
+     *
+     * @param name the scenario's name in commands
+     * @param seed the seed that was used
+     * @param editing whether the page begins with the scenario's text
+     * @param lesson whose exercises and questions the page has; null for none
+     */
+    public static String of(
+            Source source,
+            Overrides overrides,
+            String name,
+            String version,
+            long seed,
+            boolean editing,
+            @Nullable Lesson lesson)
+            throws InvalidScenarioException {
+        JsonObject request = new JsonObject();
+        request.put("name", name);
+        request.put("file", file(source));
+        request.put("version", version);
+        request.put("seed", Long.toString(seed));
+        addAll(request.putArray("sets"), overrides.sets());
+        addAll(request.putArray("variants"), overrides.variants());
+        request.put(
+                "yaml", editing ? ScenarioLoader.alone(source) : ScenarioLoader.forReaders(source));
+        request.set("knobs", knobs(ScenarioLoader.knobs(source, overrides)));
+        request.put("editing", editing);
+        if (lesson != null) {
+            Setup setup = ScenarioLoader.load(source, overrides)
+                    .scenario()
+                    .variants()
+                    .get(0)
+                    .setup();
+            request.set("exercises", exercises(lesson.exercises(), setup));
+            request.set("questions", questions(lesson));
+        }
+        return request.pretty();
+    }
+
+    /** Without their solutions. */
+    private static JsonArray exercises(List<Exercise> exercises, Setup setup) {
+        JsonArray all = new JsonArray();
+        for (Exercise exercise : exercises) {
+            JsonObject one = all.addObject();
+            one.put("task", exercise.task());
+            one.put("hint", exercise.hint());
+            addAll(one.putArray("change"), exercise.change());
+            JsonArray settings = one.putArray("settings");
+            for (AllowedSetting allowed : AllowedSetting.of(exercise, setup)) {
+                JsonObject setting = settings.addObject();
+                setting.put("path", allowed.path());
+                setting.put("values", allowed.values());
+                setting.put("meaning", allowed.meaning());
+            }
+            one.put("text", SyllabusReader.text(exercise));
+        }
+        return all;
+    }
+
+    /** Each with the part of the lesson's page that proves its answer, if that page does. */
+    private static JsonArray questions(Lesson lesson) {
+        JsonArray all = new JsonArray();
+        for (Question question : lesson.questions()) {
+            JsonObject one = all.addObject();
+            one.put("ask", question.ask());
+            one.put("answer", question.answer());
+            one.put("proven", question.scenario().equals(lesson.scenario()));
+        }
+        return all;
+    }
+
+    /** The name of the file in which a reader saves a changed scenario. */
+    private static String file(Source source) {
+        String name = source.name().replaceFirst("^.*[/\\\\]", "");
+        return name.endsWith(".yaml") ? name : "scenario.yaml";
+    }
+
+    /** The knobs as JSON for a page. */
+    public static JsonArray knobs(List<Knob> knobs) {
+        JsonArray all = new JsonArray();
+        for (Knob knob : knobs) {
+            JsonObject one = all.addObject();
+            one.put("path", knob.path());
+            one.put("label", knob.label());
+            one.put("unit", knob.unit());
+            one.put("value", knob.value());
+            addAll(one.putArray("values"), knob.values());
+            one.put("scale", knob.scale());
+        }
+        return all;
+    }
+
+    private static void addAll(JsonArray array, List<String> values) {
+        values.forEach(array::add);
+    }
+}

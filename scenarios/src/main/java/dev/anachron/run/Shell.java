@@ -1,0 +1,40 @@
+package dev.anachron.run;
+
+import dev.anachron.plugin.OwnProtocols;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Quotes words for a POSIX shell. */
+public final class Shell {
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./=:,%+@-]+");
+
+    private Shell() {}
+
+    /** The word, in quotes if the shell would change it. */
+    public static String quoted(String word) {
+        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /** A command with a scenario, the selected variants and the changes. */
+    public static String command(String start, List<String> variants, List<String> sets) {
+        StringBuilder text = new StringBuilder(start);
+        variants.forEach(name -> text.append(" --variant ").append(quoted(name)));
+        sets.forEach(set -> text.append(" --set ").append(quoted(set)));
+        OwnProtocols.inUse()
+                .forEach(place -> text.append(" --with ").append(quoted(place.toString())));
+        OwnProtocols.argumentsInUse()
+                .forEach(word -> text.append(" --with-argument=").append(quoted(word)));
+        return text.toString();
+    }
+
+    /** The origin of a result whose scenario a search has written. */
+    public static Runs.Maker found(Path folder) {
+        String command = command(
+                "anachron run " + quoted(folder.resolve("scenario.yaml").toString()),
+                List.of(),
+                List.of());
+        return new Runs.Maker(Version.text(), command, command, OwnProtocols.jars());
+    }
+}

@@ -1,0 +1,268 @@
+package dev.anachron.run.blame;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Limit;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.measure.Elections;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Simulation;
+import dev.anachron.engine.Simulation.Turn;
+import dev.anachron.explain.Causes;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Explanation;
+import dev.anachron.explain.Path;
+import dev.anachron.history.Operation;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Limits;
+import dev.anachron.scenario.Setup;
+import dev.anachron.run.bounded.Assessment;
+import dev.anachron.run.bounded.BoundedRun;
+import dev.anachron.run.bounded.Promises;
+import dev.anachron.run.bounded.Recording;
+import dev.anachron.run.bounded.RunLimits;
+import dev.anachron.run.bounded.Symptom;
+import dev.anachron.store.TraceStores;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.DoublePredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether other set-ups have the same kind of violation with the same seed.
+ *
+ * @param symptom the kind of the violation
+ * @param limit the promise if it is about a number; otherwise null
+ * @param asBad whether a number that breaks the promise is about as bad as in the original run
+ * @param alike whether a run that breaks the promise does so for the same reason
+ * @param proof the operations of the violation. A run that has them all has it, too, whatever its verdict shows first.
+ * @param seed the seed of all runs
+ * @param events the greatest number of events; a run with more gives no answer
+ */
+public record Counterfactual(
+        Symptom symptom,
+        @Nullable Limit limit,
+        DoublePredicate asBad,
+        Predicate<Dossier> alike,
+        List<Operation> proof,
+        long seed,
+        long events) {
+    /** The factor by which a changed run may have more events than the original one. */
+    private static final int EVENTS_FACTOR = 20;
+
+    private static final long EVENTS_AT_LEAST = 100_000;
+    private static final long QUIET_NANOS = 500 * SimTime.MILLI;
+
+    /** Smaller differences than this part of a number may be chance. */
+    private static final int FIFTH = 5;
+
+    /** Prepares the question for a violation in this run. */
+    public static Counterfactual of(Finding finding, Judged judged) {
+        Run run = judged.run();
+        long events = Math.max(EVENTS_AT_LEAST, run.events() * EVENTS_FACTOR);
+        Limit limit = Limits.of(judged.variant().expectations()).stream()
+                .filter(one -> one.measure().name().equals(finding.checker()))
+                .findFirst()
+                .orElse(null);
+        return new Counterfactual(
+                Symptom.of(finding.checker(), finding.verdict(), run),
+                limit,
+                number -> true,
+                dossier -> true,
+                judged.proof(finding),
+                run.seed(),
+                events);
+    }
+
+    /**
+     * Prepares the question so that a number has to be nearer to this one than to that of a run without any disturbance: a failover may take
+     * longer than a limit, and the outage of this run ten times as long. Of elections, each has its own cause.
+     */
+    static Counterfactual of(Finding finding, Judged judged, Disturbed disturbed) {
+        Counterfactual plain = of(finding, judged);
+        if (plain.limit == null || disturbed.size() == 0) {
+            return plain;
+        }
+        double actual = plain.limit
+                .measure()
+                .measure(new Dossier(judged.run().history(), judged.run().trace()));
+        if (plain.limit.measure() instanceof Elections) {
+            return plain.asBadAs(
+                    number -> number == actual || isFurther(plain.limit, number, actual));
+        }
+        double anyway = plain.number(disturbed.with(new BitSet()));
+        boolean worse = !Double.isNaN(anyway)
+                && isFurther(plain.limit, actual, anyway)
+                && FIFTH * Math.abs(actual - anyway) > Math.max(Math.abs(actual), Math.abs(anyway));
+        return worse
+                ? plain.asBadAs(number -> Math.abs(number - actual) < Math.abs(number - anyway))
+                : plain;
+    }
+
+    private Counterfactual asBadAs(DoublePredicate other) {
+        return new Counterfactual(symptom, limit, other, alike, proof, seed, events);
+    }
+
+    /** Whether a number is further from what the limit allows than another one that breaks it, too. */
+    private static boolean isFurther(Limit limit, double number, double other) {
+        if (limit.kept().test(Double.NEGATIVE_INFINITY)) {
+            return number > other;
+        }
+        return !limit.kept().test(Double.POSITIVE_INFINITY) || number < other;
+    }
+
+    /** What the limit is about, in a run of that set-up; not a number when it is not known. */
+    private double number(Setup setup) {
+        return ask(setup, List.of(), Recording::whole, ended -> number(ended.run()))
+                .orElse(Double.NaN);
+    }
+
+    private double number(Run run) {
+        return Objects.requireNonNull(limit)
+                .measure()
+                .measure(new Dossier(run.history(), run.trace()));
+    }
+
+    /** The same question for another seed. */
+    public Counterfactual from(long other) {
+        return new Counterfactual(symptom, limit, asBad, alike, proof, other, events);
+    }
+
+    /**
+     * The same question, for which a run does not count that only ends too soon. Clients have to wait as long as before or
+     * half a second, and for the same kind of reason.
+     */
+    public Counterfactual ofTheSameKind(Judged judged) {
+        String subject = symptom.promise();
+        if (!Waits.isAbout(subject) || !Waits.hasStory(subject, judged.dossier())) {
+            return this;
+        }
+        long waitedNanos = Math.min(QUIET_NANOS, Waits.longestNanos(subject, judged.dossier()));
+        Set<Object> kinds = kinds(subject, judged.dossier());
+        return new Counterfactual(
+                symptom,
+                limit,
+                asBad,
+                run -> Waits.longestNanos(subject, run) >= waitedNanos
+                        && (kinds.isEmpty() || !Collections.disjoint(kinds, kinds(subject, run))),
+                proof,
+                seed,
+                events);
+    }
+
+    /** What the outages of a run mostly consist of, without parties and times. */
+    private static Set<Object> kinds(String subject, Dossier run) {
+        return Explanation.of(subject, Verdict.invalid("", List.of()), run, Causes.UNKNOWN).stream()
+                .flatMap(claim -> claim instanceof Conclusion.Outage outage
+                                && !outage.seen().isEmpty()
+                        ? Stream.of(outage.seen().get(outage.seen().size() - 1))
+                        : Stream.empty())
+                .<Object>map(path ->
+                        path instanceof Path.Messages messages ? messages.end() : path.getClass())
+                .collect(Collectors.toSet());
+    }
+
+    /** The state of the promise in another run. */
+    public enum Answer {
+        BROKEN,
+        /** It broke with another kind of evidence, or by far less. */
+        OTHERWISE,
+        KEPT,
+        /** A checker exceeded its budget, the run its events, or a node failed. */
+        UNDECIDED
+    }
+
+    public Answer of(Setup setup) {
+        return of(List.of(this), setup).get(0);
+    }
+
+    /** The answers to several questions about the same run. */
+    static List<Answer> of(List<Counterfactual> questions, Setup setup) {
+        return answers(questions, setup, Recording::whole);
+    }
+
+    /** The answer for a run that is equal up to a moment, with new random choices from there on. */
+    public Answer of(Setup setup, Turn turn) {
+        return answers(
+                        List.of(this),
+                        setup,
+                        stores -> (same, from, overseer) -> Simulation.of(same, from)
+                                .into(stores.store())
+                                .turning(turn)
+                                .overseenBy(overseer)
+                                .run())
+                .get(0);
+    }
+
+    private static List<Answer> answers(
+            List<Counterfactual> questions,
+            Setup setup,
+            Function<TraceStores, Recording> recording) {
+        List<String> promises = questions.stream()
+                .filter(question -> question.limit == null)
+                .map(question -> question.symptom.promise())
+                .toList();
+        return questions
+                .get(0)
+                .ask(
+                        setup,
+                        promises,
+                        recording,
+                        ended -> questions.stream()
+                                .map(question -> question.answer(ended.verdicts(), ended.run()))
+                                .toList())
+                .orElse(Collections.nCopies(questions.size(), Answer.UNDECIDED));
+    }
+
+    /** Asks about a run while its trace can be read; empty if it did not come to an end. */
+    private <T> Optional<T> ask(
+            Setup setup,
+            List<String> promises,
+            Function<TraceStores, Recording> recording,
+            Function<Assessment, T> question) {
+        try (TraceStores stores = TraceStores.temporary()) {
+            BoundedRun run = new BoundedRun(
+                    setup, seed, RunLimits.ofEvents(events), Promises.named(promises));
+            return Optional.ofNullable(run.run(recording.apply(stores)).assessment())
+                    .map(question);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Answer answer(Map<String, Verdict> verdicts, Run run) {
+        if (limit != null) {
+            Dossier dossier = new Dossier(run.history(), run.trace());
+            double number = limit.measure().measure(dossier);
+            if (Double.isNaN(number) || limit.kept().test(number)) {
+                return run.trace().aftermath().storm() == null ? Answer.KEPT : Answer.UNDECIDED;
+            }
+            return asBad.test(number) && alike.test(dossier) ? Answer.BROKEN : Answer.OTHERWISE;
+        }
+        Verdict verdict = Objects.requireNonNull(verdicts.get(symptom.promise()));
+        boolean same = verdict.status() == Verdict.Status.INVALID
+                && (symptom.isLike(Symptom.of(symptom.promise(), verdict, run))
+                        || (!proof.isEmpty() && run.history().operations().containsAll(proof)));
+        if (same && alike.test(new Dossier(run.history(), run.trace()))) {
+            return Answer.BROKEN;
+        }
+        return switch (verdict.status()) {
+            case VALID -> Answer.KEPT;
+            case INVALID -> Answer.OTHERWISE;
+            case UNKNOWN -> Answer.UNDECIDED;
+        };
+    }
+}

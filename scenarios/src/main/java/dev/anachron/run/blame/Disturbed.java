@@ -1,0 +1,103 @@
+package dev.anachron.run.blame;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.explain.Causes;
+import dev.anachron.report.Judged;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.ClockError;
+import dev.anachron.scenario.Setup.Cluster;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The disturbances of a run: its faults, and the clocks that were wrong from the start. A set of
+ * disturbances has their indexes, faults first.
+ *
+ * @param faults the numbers of faults in the set-up
+ * @param clocks the nodes whose clocks were wrong
+ */
+record Disturbed(Setup setup, List<Integer> faults, List<NodeId> clocks) {
+    Disturbed {
+        faults = List.copyOf(faults);
+        clocks = List.copyOf(clocks);
+    }
+
+    /** All faults that struck, and all wrong clocks. */
+    static Disturbed of(Judged judged) {
+        Setup setup = judged.variant().setup();
+        List<Integer> struck = judged.run().faults().stream()
+                .map(FaultReport::planned)
+                .filter(fault -> fault < setup.faults().size())
+                .distinct()
+                .sorted()
+                .toList();
+        return new Disturbed(setup, struck, wrong(setup.cluster()));
+    }
+
+    private static List<NodeId> wrong(Cluster cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> isWrong(cluster.clocks().getOrDefault(node, ClockError.NONE)))
+                .toList();
+    }
+
+    private static boolean isWrong(ClockError error) {
+        return error.offsetNanos() != 0 || error.driftPpb() != 0;
+    }
+
+    int size() {
+        return faults.size() + clocks.size();
+    }
+
+    /** These disturbances by their numbers in the scenario and their nodes. */
+    Causes.Way way(BitSet some) {
+        return new Causes.Way(
+                some.stream()
+                        .filter(one -> one < faults.size())
+                        .mapToObj(faults::get)
+                        .toList(),
+                some.stream()
+                        .filter(one -> one >= faults.size())
+                        .mapToObj(one -> clocks.get(one - faults.size()))
+                        .toList());
+    }
+
+    /** The set-up with these disturbances only. */
+    Setup with(BitSet kept) {
+        List<Setup.PlannedFault> left = new ArrayList<>();
+        for (int i = 0; i < faults.size(); i++) {
+            if (kept.get(i)) {
+                left.add(setup.faults().get(faults.get(i)));
+            }
+        }
+        Cluster cluster = setup.cluster();
+        Map<NodeId, ClockError> errors = new LinkedHashMap<>(cluster.clocks());
+        for (int i = 0; i < clocks.size(); i++) {
+            if (!kept.get(faults.size() + i)) {
+                errors.computeIfPresent(
+                        clocks.get(i),
+                        (node, error) -> new ClockError(0, 0, error.uncertaintyNanos()));
+            }
+        }
+        return new Setup(
+                setup.durationNanos(),
+                new Cluster(
+                        cluster.protocol(),
+                        cluster.nodes(),
+                        cluster.regions(),
+                        cluster.shards(),
+                        cluster.settings(),
+                        errors,
+                        cluster.work(),
+                        cluster.versions()),
+                setup.network(),
+                setup.clients(),
+                setup.script(),
+                left,
+                setup.finalReads());
+    }
+}

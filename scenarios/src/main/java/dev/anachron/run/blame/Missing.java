@@ -1,0 +1,155 @@
+package dev.anachron.run.blame;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.engine.Run;
+import dev.anachron.report.Blame;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Missed;
+import dev.anachron.run.blame.Counterfactual.Answer;
+import dev.anachron.run.blame.ForcedDeliveries.Place;
+import dev.anachron.run.blame.Latecomers.Latecomer;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.PlannedFault;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Finds the messages that would have prevented a violation if they had arrived in time, by
+ * repeating the run with them. A run often breaks a promise several times. The question is about
+ * the violation that the verdict proves, so the runs end with it.
+ */
+public final class Missing {
+    /** This many events take a few seconds. */
+    private static final long EVENTS_AT_MOST = 5_000_000;
+    /** A set of more messages is no useful explanation. */
+    private static final int FEW = 4;
+
+    private final Counterfactual counterfactual;
+    private final Setup setup;
+    /**
+     * If there are at most this many messages, each is tried alone. Sets of messages have as many
+     * tries.
+     */
+    private final long patience;
+
+    private int runs;
+
+    private Missing(Counterfactual counterfactual, Setup setup, Run run) {
+        this.counterfactual = counterfactual;
+        this.setup = setup;
+        double share = (double) setup.durationNanos() / run.simulatedNanos();
+        this.patience = (long) (EVENTS_AT_MOST / Math.max(1, run.events() * share));
+    }
+
+    /**
+     * Adds to the blame, if there is any, the messages that would have prevented the main
+     * violation.
+     */
+    public static Judged of(Judged judged) {
+        return judged.mostTelling().map(finding -> of(judged, finding)).orElse(judged);
+    }
+
+    /** Adds to the blame the messages that would have prevented this violation. */
+    public static Judged of(Judged judged, Finding finding) {
+        Blame blame = judged.blame();
+        return blame == null ? judged : judged.with(blame.with(missed(judged, finding)));
+    }
+
+    private static Missed missed(Judged judged, Finding finding) {
+        Run run = judged.run();
+        Setup whole = judged.variant().setup();
+        Counterfactual counterfactual = Counterfactual.of(finding, judged);
+        long provedNanos = Math.min(proved(run, finding), whole.durationNanos());
+        Setup until = whole.lasting(provedNanos);
+        boolean early = counterfactual.of(until) == Answer.BROKEN;
+        Missing missing = new Missing(counterfactual, early ? until : whole, run);
+        long endNanos = early ? provedNanos : whole.durationNanos();
+
+        List<Latecomer> befallen = Latecomers.befallen(run, endNanos);
+        Missed found = missing.among(befallen);
+        if (found.messages().size() == 1) {
+            return found;
+        }
+        Missed slow = missing.among(Latecomers.slow(run, endNanos));
+        int fewest = slow.messages().size();
+        int known = found.messages().size();
+        boolean better = fewest == 0
+                ? known == 0 && (found.candidates() == 0 || slow.preventable())
+                : known == 0 || fewest < known;
+        return better ? slow : found;
+    }
+
+    /** The first moment at which the evidence is complete. */
+    private static long proved(Run run, Finding finding) {
+        long last = 0;
+        for (Evidence evidence : finding.verdict().evidence()) {
+            long at = evidence.operation() < 0
+                    ? evidence.atNanos()
+                    : run.history().operation(evidence.operation()).returnedNanos();
+            last = Math.max(last, at == SimTime.NEVER ? evidence.atNanos() : at);
+        }
+        return last + 1;
+    }
+
+    private Missed among(List<Latecomer> all) {
+        if (all.isEmpty() || !prevents(all)) {
+            return new Missed(List.of(), 0, all.size(), false, runs);
+        }
+        if (all.size() <= patience) {
+            List<Latecomer> each = all.parallelStream()
+                    .filter(one -> answer(List.of(one)) == Answer.KEPT)
+                    .toList();
+            runs += all.size();
+            if (!each.isEmpty()) {
+                // If several messages are possible, the last one is closest to the violation.
+                return missed(List.of(each.get(each.size() - 1)), each.size() - 1, all);
+            }
+        }
+        List<Latecomer> fewest = fewest(all);
+        return missed(fewest.size() <= FEW ? fewest : List.of(), 0, all);
+    }
+
+    private Missed missed(List<Latecomer> needed, int others, List<Latecomer> all) {
+        return new Missed(
+                needed.stream().map(Latecomer::message).toList(), others, all.size(), true, runs);
+    }
+
+    /**
+     * Removes as many messages as possible: first halves, then quarters, and finally single ones.
+     */
+    private List<Latecomer> fewest(List<Latecomer> all) {
+        List<Latecomer> left = all;
+        long last = runs + patience;
+        for (int size = (all.size() + 1) / 2; size > 0; size = size == 1 ? 0 : (size + 1) / 2) {
+            int from = 0;
+            while (from < left.size() && left.size() > 1 && runs < last) {
+                List<Latecomer> fewer = new ArrayList<>(left);
+                fewer.subList(from, Math.min(left.size(), from + size)).clear();
+                if (!fewer.isEmpty() && prevents(fewer)) {
+                    left = fewer;
+                } else {
+                    from += size;
+                }
+            }
+        }
+        return left;
+    }
+
+    private boolean prevents(List<Latecomer> returned) {
+        runs++;
+        return answer(returned) == Answer.KEPT;
+    }
+
+    private Answer answer(List<Latecomer> returned) {
+        SortedMap<Place, Long> places = new TreeMap<>();
+        returned.forEach(one -> places.put(one.place(), one.message().usualNanos()));
+        List<PlannedFault> faults = new ArrayList<>(setup.faults());
+        faults.add(new PlannedFault(0, SimTime.NEVER, new ForcedDeliveries(places)));
+        return counterfactual.of(setup.with(faults));
+    }
+}

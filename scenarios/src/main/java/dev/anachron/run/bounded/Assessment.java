@@ -1,0 +1,52 @@
+package dev.anachron.run.bounded;
+
+import dev.anachron.check.Verdict;
+import dev.anachron.engine.Run;
+import dev.anachron.report.Judged;
+import dev.anachron.trace.Storm;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run with its verdicts.
+ *
+ * @param verdicts by the names of promises
+ * @param observed a failure that no verdict shows; null for none
+ * @param judged with measures and expectations; null unless the promises are those of a variant
+ */
+public record Assessment(
+        Run run,
+        Map<String, Verdict> verdicts,
+        @Nullable Symptom observed,
+        @Nullable Judged judged) {
+
+    /** The main failure; null for none. A storm counts whatever was promised, and comes first since it causes others. */
+    @Nullable
+    Symptom symptom() {
+        Storm storm = run.trace().aftermath().storm();
+        if (storm != null) {
+            return Symptom.of(storm);
+        }
+        for (Map.Entry<String, Verdict> one : verdicts.entrySet()) {
+            if (one.getValue().status() == Verdict.Status.INVALID) {
+                return Symptom.of(one.getKey(), one.getValue(), run);
+            }
+        }
+        return observed;
+    }
+
+    boolean isDecided() {
+        return verdicts.values().stream()
+                .noneMatch(verdict -> verdict.status() == Verdict.Status.UNKNOWN);
+    }
+
+    /** The promises that the run kept, and could have broken. */
+    public List<String> tested() {
+        return verdicts.entrySet().stream()
+                .filter(one -> one.getValue().status() == Verdict.Status.VALID
+                        && one.getValue().tested())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

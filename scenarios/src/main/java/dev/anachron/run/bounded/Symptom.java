@@ -1,0 +1,146 @@
+package dev.anachron.run.bounded;
+
+import dev.anachron.check.Checker;
+import dev.anachron.check.Checkers;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.invariant.NoExceptions;
+import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.Aftermath;
+import dev.anachron.trace.NodeException;
+import dev.anachron.trace.Storm;
+
+import java.io.Serializable;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * What went wrong in a run.
+ *
+ * @param subject the name of the promise; for an exception its type
+ * @param line the line of an exception; empty if it is not known, and for other kinds
+ * @param proof the kind of evidence
+ * @param reason a sentence for people
+ */
+public record Symptom(Kind kind, String subject, String line, Proof proof, String reason)
+        implements Serializable {
+
+    /** The kinds of symptoms. */
+    public enum Kind {
+        /** A checker or a limit found a violation. */
+        VIOLATION,
+        /** Nodes kept themselves busy with messages or timers. */
+        STORM,
+        /** A healthy cluster did not serve. */
+        STALL,
+        /** A node of a healthy cluster did not catch up. */
+        LAG,
+        /** A node threw an exception. */
+        EXCEPTION,
+        /** The simulation could not go on, so there is no run to show. */
+        ABORT
+    }
+
+    /** The kinds of evidence. */
+    public enum Proof {
+        /** A read contradicts a write. */
+        ONE_READ,
+        /** Reads contradict each other. */
+        SEVERAL_READS,
+        /** An acknowledged change is missing or wrong. */
+        CHANGES,
+        /** Nodes broke a rule, whatever clients saw. */
+        NODES,
+        /** A measure exceeds its bound. */
+        NUMBER,
+        /** A storm of messages. */
+        MESSAGES,
+        /** A storm of timers. */
+        TIMERS
+    }
+
+    private static final List<String> CHECKERS =
+            Checkers.all().stream().map(Checker::name).toList();
+
+    /** A symptom that has only one kind of evidence. */
+    public Symptom(Kind kind, String subject, String reason) {
+        this(kind, subject, "", Proof.NODES, reason);
+    }
+
+    /** The symptom of a promise that this run broke. */
+    public static Symptom of(String promise, Verdict verdict, Run run) {
+        Aftermath end = run.trace().aftermath();
+        return switch (promise) {
+            case Storm.PROMISE -> of(Objects.requireNonNull(end.storm()));
+            case NoExceptions.NAME -> of(end.exceptions().get(0));
+            default ->
+                new Symptom(
+                        Kind.VIOLATION,
+                        promise,
+                        "",
+                        CHECKERS.contains(promise) ? proof(verdict, run) : Proof.NUMBER,
+                        verdict.reason());
+        };
+    }
+
+    public static Symptom of(NodeException thrown) {
+        return new Symptom(
+                Kind.EXCEPTION, thrown.type(), thrown.line(), Proof.NODES, thrown.sentence());
+    }
+
+    static Symptom of(Storm storm) {
+        return new Symptom(
+                Kind.STORM,
+                Storm.PROMISE,
+                "",
+                storm.kind() == Storm.Kind.TIMERS ? Proof.TIMERS : Proof.MESSAGES,
+                storm.sentence());
+    }
+
+    public static Symptom abort(String reason) {
+        return new Symptom(Kind.ABORT, "", reason);
+    }
+
+    private static Proof proof(Verdict verdict, Run run) {
+        List<Operation> operations = verdict.evidence().stream()
+                .filter(evidence -> evidence.operation() >= 0)
+                .map(evidence -> run.history().operation(evidence.operation()))
+                .toList();
+        if (operations.isEmpty()) {
+            return Proof.NODES;
+        }
+        long reads = operations.stream().filter(Operation::isRead).count();
+        return reads == 0 ? Proof.CHANGES : reads == 1 ? Proof.ONE_READ : Proof.SEVERAL_READS;
+    }
+
+    /** The name of the promise that it breaks; empty if the simulation could not go on. */
+    public String promise() {
+        return kind == Kind.EXCEPTION ? NoExceptions.NAME : subject;
+    }
+
+    /**
+     * Whether both are the same failure, perhaps with other values, times or clients. Java omits the stack trace of an exception
+     * that hot code throws often, so an unknown line is like any.
+     */
+    public boolean isLike(Symptom other) {
+        return kind == other.kind
+                && proof == other.proof
+                && subject.equals(other.subject)
+                && (line.isEmpty() || other.line.isEmpty() || line.equals(other.line));
+    }
+
+    /** In a few words: {@code linearizable is violated}. */
+    public String title() {
+        return switch (kind) {
+            case VIOLATION -> subject + " is violated";
+            case STORM ->
+                proof == Proof.TIMERS
+                        ? "a node spins in a storm of timers"
+                        : "the nodes are caught in a storm of messages";
+            case STALL -> "the cluster does not serve again";
+            case LAG -> "a node does not catch up";
+            case EXCEPTION -> subject + (line.isEmpty() ? "" : " in " + line);
+            case ABORT -> "the simulation cannot go on";
+        };
+    }
+}

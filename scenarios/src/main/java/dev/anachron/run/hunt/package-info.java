@@ -1,5 +1,0 @@
-/** Searches for a scenario in which a cluster fails. */
-@NullMarked
-package dev.anachron.run.hunt;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,90 @@
+package dev.anachron.search.explore;
+
+import dev.anachron.load.yaml.Quantities;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.load.Draft;
+import dev.anachron.report.DescriptionParts;
+import dev.anachron.spi.Timer;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The steps that lead to a broken promise, and a scenario with exactly these steps. */
+public final class Counterexample {
+    private final String promise;
+    private final Frame frame;
+    private final Flights before;
+    private final List<Step> way;
+    private final Space space;
+
+    Counterexample(String promise, Frame frame, Flights before, List<Step> way, Space space) {
+        this.promise = promise;
+        this.frame = frame;
+        this.before = before;
+        this.way = List.copyOf(way);
+        this.space = space;
+    }
+
+    /** The promise that is broken, by the name of its checker. */
+    public String promise() {
+        return promise;
+    }
+
+    /** The steps in order. */
+    public List<String> steps() {
+        return way.stream().map(this::told).toList();
+    }
+
+    private String told(Step step) {
+        NodeId node = node(step);
+        if (step.input instanceof Input.Taken taken) {
+            Letter letter = taken.letter();
+            return node + " takes " + letter.message().text() + " from "
+                    + space.archive().sender(letter);
+        }
+        return step.input instanceof Input.Fired fired
+                ? node + "'s " + fired.timer().text() + " fires"
+                : node + " crashes and starts again";
+    }
+
+    private NodeId node(Step step) {
+        return space.party(step.next.party).id;
+    }
+
+    /**
+     * The scenario.
+     *
+     * @param stepNanos the time between two steps
+     */
+    public Draft scenario(long stepNanos) {
+        Flights flights = before.copy();
+        List<String> faults = new ArrayList<>();
+        long at = frame.endNanos();
+        for (Step step : way) {
+            at += stepNanos;
+            NodeId node = node(step);
+            if (step.input instanceof Input.Taken taken) {
+                Letter letter = taken.letter();
+                flights.arrived(space.archive().sender(letter), node, letter.number(), at);
+            } else if (step.input instanceof Input.Fired fired) {
+                faults.add("{ at: " + Quantities.durationText(at) + ", timeout: "
+                        + timeout(node, fired.timer()) + " }");
+            } else {
+                faults.add("{ at: " + Quantities.durationText(at) + ", for: " + Quantities.durationText(stepNanos / 2)
+                        + ", crash: " + node + " }");
+            }
+            long sent = step.input instanceof Input.Restarted ? at + stepNanos / 2 : at;
+            for (Letter letter : step.sent) {
+                flights.sent(node, space.party(letter.to()).id, letter.number(), sent);
+            }
+        }
+        return frame.goneOn(flights.yaml(), faults, at + stepNanos)
+                .with("expect", "{ " + promise + ": violated }");
+    }
+
+    private static String timeout(NodeId node, Timer timer) {
+        String name = DescriptionParts.of(timer).get(0).text();
+        return "{ on: " + node + ", timer: " + name + " }";
+    }
+}

@@ -1,0 +1,67 @@
+package dev.anachron.search.explore;
+
+import dev.anachron.base.Shards;
+import dev.anachron.check.invariant.Guard.Breach;
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.program.ProgramProtocol;
+import dev.anachron.scenario.Setup;
+
+/** Examines everything that can happen to the nodes of a scenario. */
+public final class Explorer {
+    private Explorer() {}
+
+    /** Receives the progress of a search now and then. */
+    public interface Watcher {
+        /**
+         * Called with the progress.
+         *
+         * @param states the number of states found
+         * @param open the number of these that are not examined yet
+         * @param depth the number of steps to the last one
+         */
+        void met(int states, int open, int depth);
+    }
+
+    /**
+     * Searches for steps that break a promise.
+     *
+     * @param yaml a scenario without variants
+     * @param afterNanos the time for which the scenario runs as written before the search begins; 0
+     *     for nodes that have just started, without clients
+     */
+    public static Explored explore(String yaml, long afterNanos, Bounds bounds, Watcher watcher) {
+        Frame frame = Frame.of(yaml, afterNanos);
+        Setup setup = frame.setup();
+        if (setup.network().topology().fifo()) {
+            throw new UnexplorableException("its links keep the order of messages, and here every"
+                    + " order is tried; expected no 'fifo'");
+        }
+        if (setup.cluster().protocol() instanceof ProgramProtocol) {
+            throw new UnexplorableException(
+                    "its nodes are processes, which cannot be put back to an"
+                            + " earlier state; expected a protocol in Java");
+        }
+        if (OwnProtocols.hostLibrary()
+                && OwnProtocols.namesInUse().contains(setup.cluster().protocol().name())) {
+            throw new UnexplorableException(
+                    "its nodes host a library, whose tasks, futures and clock readings cannot be compared"
+                            + " between states; 'anachron hunt' tries its faults instead");
+        }
+        Shards shards = setup.cluster().shards();
+        if (shards.divided() || !shards.routers().isEmpty()) {
+            throw new UnexplorableException(
+                    "its nodes are divided into shards; expected a cluster" + " with one log");
+        }
+        Space space = new Space(setup, bounds);
+        Prologue prologue = new Prologue(space, setup);
+        prologue.follow(setup, frame.seed());
+        Search search = new Search(space, prologue.state(), bounds, watcher);
+        search.run();
+        Breach breach = search.breach();
+        return search.explored(
+                breach == null
+                        ? null
+                        : new Counterexample(
+                                breach.promise(), frame, prologue.flights(), search.way(), space));
+    }
+}

@@ -1,0 +1,133 @@
+package dev.anachron.search.explore;
+
+import dev.anachron.load.yaml.Quantities;
+
+import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultKind.Shape;
+import dev.anachron.fault.Faults;
+import dev.anachron.load.Draft;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.PlannedFault;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A scenario up to the moment at which the search begins. Nodes need no time for their work in it,
+ * so everything that happens to a node takes effect at once.
+ *
+ * @param draft the scenario without later parts
+ * @param faults its faults as written
+ * @param ofNodes those faults that do not concern links
+ * @param seed the scenario's seed
+ * @param endNanos the moment at which the search begins
+ */
+record Frame(Draft draft, List<String> faults, List<String> ofNodes, long seed, long endNanos) {
+    private static final Set<Shape> OF_LINKS = Set.of(Shape.LINKS, Shape.GROUPS);
+
+    static Frame of(String yaml, long endNanos) {
+        Draft draft = Draft.of(yaml)
+                .with("cluster.handler-time", "0ms")
+                .without("cluster.handler-times")
+                .with("cluster.disk", "{ sync: 1h }") // as a process sees it: writes take no time
+                .without("expect")
+                .without("published");
+        Scenario scenario = scenario(draft);
+        if (endNanos == 0) {
+            return new Frame(alone(draft, scenario), List.of(), List.of(), scenario.seed(), 0);
+        }
+        List<String> faults = new ArrayList<>();
+        List<String> ofNodes = new ArrayList<>();
+        int next = 0;
+        for (int i = 1; i <= draft.size("faults"); i++) {
+            String item = "faults." + i;
+            if (draft.keys(item).isEmpty()) {
+                continue; // 'none' in place of a fault
+            }
+            PlannedFault planned = setup(scenario).faults().get(next++);
+            if (planned.atNanos() >= endNanos) {
+                continue;
+            }
+            if (planned.isTriggered()) {
+                throw new UnexplorableException(
+                        "fault " + i
+                                + " waits for an event, and could do so beyond the start of the search; expected 'at' and 'for' in its place");
+            }
+            FaultKind kind = kind(draft.keys(item));
+            boolean outlasts = kind.lasting()
+                    && planned.fault().lasts()
+                    && planned.forNanos() > endNanos - planned.atNanos();
+            String fault = (outlasts
+                            ? draft.with(
+                                    item + ".for", Quantities.durationText(endNanos - planned.atNanos()))
+                            : draft)
+                    .text(item);
+            faults.add(fault);
+            if (!OF_LINKS.contains(kind.shape())) {
+                ofNodes.add(fault);
+            }
+        }
+        return new Frame(draft.without("faults"), faults, ofNodes, scenario.seed(), endNanos);
+    }
+
+    /** The nodes without clients and faults. */
+    private static Draft alone(Draft draft, Scenario scenario) {
+        Draft nodes = draft.without("faults").without("script");
+        for (Setup.ClientPlan client : setup(scenario).clients()) {
+            nodes = nodes.withoutParty(client.settings().id().name());
+        }
+        return nodes.without("clients");
+    }
+
+    private static FaultKind kind(List<String> keys) {
+        return Faults.ALL.stream()
+                .filter(kind -> keys.contains(kind.name()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The set-up until this moment. */
+    Setup setup() {
+        return setup(scenario(with(faults))).lasting(endNanos);
+    }
+
+    private Draft with(List<String> some) {
+        return some.isEmpty() ? draft : draft.with("faults", some.toString());
+    }
+
+    /**
+     * The scenario of a whole run.
+     *
+     * @param links the latency of each message
+     * @param later the events after this moment, as faults
+     */
+    Draft goneOn(String links, List<String> later, long durationNanos) {
+        List<String> all = new ArrayList<>(ofNodes);
+        all.addAll(later);
+        String regions = draft.text("network.regions");
+        String network = "{ latency: { in-turn: [never] }, links: " + links
+                + (regions.isEmpty() ? "" : ", regions: " + regions) + " }";
+        return with(all).with("network", network).with("duration", Quantities.durationText(durationNanos));
+    }
+
+    private static Setup setup(Scenario scenario) {
+        return scenario.variants().get(0).setup();
+    }
+
+    private static Scenario scenario(Draft draft) {
+        try {
+            return ScenarioLoader.load(new Source("what is explored", draft.yaml()), Overrides.NONE)
+                    .scenario();
+        } catch (InvalidScenarioException e) {
+            throw new UnexplorableException(
+                    "without handler times and later faults it is no scenario" + " any more: "
+                            + e.problems().get(0));
+        }
+    }
+}

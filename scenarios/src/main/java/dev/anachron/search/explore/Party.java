@@ -1,0 +1,189 @@
+package dev.anachron.search.explore;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.RandomStream;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.Durable;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.LocalClock;
+import dev.anachron.spi.Node;
+import dev.anachron.spi.NodeContext;
+import dev.anachron.spi.Timer;
+import dev.anachron.trace.TraceEvent.Insight;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A node with all the states in which it was found. Its behaviour depends only on its inputs: its
+ * clock stands still, and its random numbers are the same in each step.
+ */
+final class Party {
+    static final LocalClock STILL = new LocalClock() {
+        @Override
+        public long nowNanos() {
+            return 0;
+        }
+
+        @Override
+        public long wallNanos() {
+            return 0;
+        }
+
+        @Override
+        public Interval interval() {
+            return new Interval(0, 0);
+        }
+    };
+
+    final NodeId id;
+    final int index;
+    private final Setup.Cluster cluster;
+    private final Archive archive;
+    private final RandomStream chance = RandomStream.root(0);
+    private final Map<Long, Local> known = new HashMap<>();
+
+    Party(NodeId id, int index, Setup.Cluster cluster, Archive archive) {
+        this.id = id;
+        this.index = index;
+        this.cluster = cluster;
+        this.archive = archive;
+    }
+
+    // Events
+
+    /** It starts for the first time. */
+    Step start() {
+        Deeds deeds = new Deeds(List.of());
+        Node node = start(List.of(), deeds);
+        Local nothing = new Local(index, 0, null, null, List.of(), List.of());
+        return step(nothing, new Input.Started(), node, deeds);
+    }
+
+    Step take(Local from, Letter letter) {
+        Step known = from.taken.get(letter.number());
+        if (known == null) {
+            known = follow(from, new Input.Taken(letter), new Deeds(from.timers));
+            from.taken.put(letter.number(), known);
+        }
+        return known;
+    }
+
+    /** The timer at this index fires. */
+    Step fire(Local from, int timer) {
+        Step known = from.fired[timer];
+        if (known == null) {
+            Timer fired = from.timers.get(timer);
+            Deeds deeds = new Deeds(from.timers);
+            deeds.cancelTimer(fired);
+            known = follow(from, new Input.Fired(fired), deeds);
+            from.fired[timer] = known;
+        }
+        return known;
+    }
+
+    Step restart(Local from) {
+        Step known = from.restarted;
+        if (known == null) {
+            Deeds deeds = new Deeds(List.of());
+            Node node = start(from.saved, deeds);
+            known = step(from, new Input.Restarted(), node, deeds);
+            from.restarted = known;
+        }
+        return known;
+    }
+
+    // Computing the result of an event
+
+    private Step follow(Local from, Input input, Deeds deeds) {
+        Node node = revive(from);
+        tell(node, input, deeds);
+        return step(from, input, node, deeds);
+    }
+
+    /** Creates the node in a given state, by repeating all its inputs since it started. */
+    Node revive(Local at) {
+        Deque<Input> since = new ArrayDeque<>();
+        Local start = at;
+        while (start.input instanceof Input.Taken || start.input instanceof Input.Fired) {
+            since.push(start.input);
+            start = Objects.requireNonNull(start.before);
+        }
+        Deeds past = new Deeds(List.of());
+        Node node = start(Objects.requireNonNull(start.before).saved, past);
+        since.forEach(input -> tell(node, input, past));
+        return node;
+    }
+
+    private Node start(List<Durable> saved, Deeds deeds) {
+        List<NodeId> nodes = cluster.nodes();
+        chance.turn(0);
+        Node node = cluster.version(id)
+                .protocol()
+                .create(new NodeContext(
+                        id,
+                        nodes,
+                        cluster.regions().among(nodes),
+                        chance.child(id.name()),
+                        STILL,
+                        cluster.version(id).settings(),
+                        saved));
+        node.start(deeds);
+        return node;
+    }
+
+    private void tell(Node node, Input input, Deeds deeds) {
+        chance.turn(0);
+        if (input instanceof Input.Taken taken) {
+            node.onMessage(archive.sender(taken.letter()), taken.letter().message(), deeds);
+        } else if (input instanceof Input.Fired fired) {
+            node.onTimer(fired.timer(), deeds);
+        }
+    }
+
+    private Step step(Local from, Input input, Node node, Deeds deeds) {
+        List<Durable> saved = from.saved;
+        if (!deeds.saved.isEmpty()) {
+            saved = new ArrayList<>(from.saved);
+            saved.addAll(deeds.saved);
+        }
+        long code = archive.codeOf(index, node, deeds.timers, worth(saved));
+        Local next = known.get(code);
+        if (next == null) {
+            next = new Local(index, code, from, input, saved, deeds.timers);
+            known.put(code, next);
+        }
+        Letter[] sent = deeds.sent.stream()
+                .filter(one -> cluster.nodes().contains(one.to()))
+                .map(one -> archive.letter(id, one.to(), one.message()))
+                .toArray(Letter[]::new);
+        boolean restarts = input instanceof Input.Restarted;
+        Notes notes = archive.notes(events(restarts, deeds.facts));
+        return new Step(from, input, next, sent, notes);
+    }
+
+    /** The hash of a disk: that of the node's state after a start from it. */
+    private long worth(List<Durable> saved) {
+        Deeds deeds = new Deeds(List.of());
+        Node node = start(saved, deeds);
+        return archive.codeOf(index, node, deeds.timers, archive.codeOf(deeds.facts));
+    }
+
+    private List<Insight> events(boolean restarts, List<Fact> facts) {
+        List<Insight> events = new ArrayList<>();
+        if (restarts) {
+            events.add(new ProcessChanged(0, id, Change.CRASHED));
+            events.add(new ProcessChanged(0, id, Change.RESTARTED));
+        }
+        facts.forEach(fact -> events.add(new Noted(0, id, fact)));
+        return events;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.anachron.search.explore;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Simulation;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Timer;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
+import dev.anachron.trace.TraceStore;
+
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Follows a run step by step up to the moment at which the search begins. Clients take part until
+ * then, and their messages may arrive later.
+ */
+final class Prologue {
+    private final Space space;
+    private final List<NodeId> nodes;
+    private final Flights flights = new Flights();
+    private State state;
+
+    Prologue(Space space, Setup setup) {
+        this.space = space;
+        this.nodes = setup.cluster().nodes();
+        this.state = space.start();
+    }
+
+    void follow(Setup setup, long seed) {
+        if (setup.durationNanos() > 0) {
+            Run run = Simulation.of(setup, seed).into(TraceStore.inMemory()).run();
+            run.trace().events().forEach(this::follow);
+        }
+        // Violations before this moment do not count.
+        state = new State(0, state.locals, state.letters, state.memory, 0, 0, 1);
+    }
+
+    State state() {
+        return state;
+    }
+
+    Flights flights() {
+        return flights;
+    }
+
+    private void follow(TraceEvent event) {
+        if (event instanceof Sent sent && !sent.from().equals(sent.to())) {
+            Letter letter = space.archive().letter(sent.from(), sent.to(), sent.message());
+            flights.sent(sent.from(), sent.to(), letter.number(), sent.atNanos());
+            if (!nodes.contains(sent.from())) {
+                state = with(state.lettersAfter(-1, new Letter[] {letter}));
+            }
+        } else if (event instanceof Delivered delivered) {
+            deliver(delivered);
+        } else if (event instanceof Dropped dropped && nodes.contains(dropped.to())) {
+            int lost = indexOf(dropped.from(), dropped.to(), dropped.message(), dropped);
+            state = with(state.lettersAfter(lost, new Letter[0]));
+        } else if (event instanceof TimerFired fired && nodes.contains(fired.node())) {
+            Party party = party(fired.node());
+            Local local = state.locals[party.index];
+            step(-1, party.fire(local, indexOf(fired.timer(), local, fired)));
+        } else if (event instanceof ProcessChanged changed && changed.change() == Change.CRASHED) {
+            Party party = party(changed.node());
+            step(-1, party.restart(state.locals[party.index]));
+        }
+    }
+
+    private void deliver(Delivered event) {
+        NodeId from = event.from();
+        NodeId to = event.to();
+        Letter letter = space.archive().letter(from, to, event.message());
+        if (from.equals(to)) { // an instruction of an operator
+            state = with(state.lettersAfter(-1, new Letter[] {letter}));
+        } else {
+            flights.arrived(from, to, letter.number(), event.arrivedNanos());
+        }
+        if (nodes.contains(to)) {
+            int taken = indexOf(from, to, event.message(), event);
+            Party party = party(to);
+            step(taken, party.take(state.locals[party.index], letter));
+        }
+    }
+
+    private void step(int taken, Step step) {
+        state = state.after(taken, step, space.remembered(state, step), 0);
+    }
+
+    private State with(Letter[] letters) {
+        return new State(0, state.locals, letters, state.memory, 0, 0, 0);
+    }
+
+    private Party party(NodeId node) {
+        return space.party(nodes.indexOf(node));
+    }
+
+    private int indexOf(NodeId from, NodeId to, Message message, TraceEvent event) {
+        Letter letter = space.archive().letter(from, to, message);
+        return found(Arrays.asList(state.letters).indexOf(letter), event);
+    }
+
+    private static int indexOf(Timer timer, Local local, TraceEvent event) {
+        return found(local.timers.indexOf(timer), event);
+    }
+
+    private static int found(int index, TraceEvent event) {
+        if (index < 0) {
+            throw new UnexplorableException(
+                    "what happens before goes by clocks, by chance or by lies,"
+                            + " and cannot be followed: " + event.line());
+        }
+        return index;
+    }
+}

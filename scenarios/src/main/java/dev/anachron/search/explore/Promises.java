@@ -1,0 +1,82 @@
+package dev.anachron.search.explore;
+
+import dev.anachron.check.invariant.Guard;
+import dev.anachron.check.invariant.Guard.Breach;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Insight;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The safety properties that must hold in every state, with the data that their checks need. */
+final class Promises {
+    private final Archive archive;
+    private final Map<Long, Memory> known = new HashMap<>();
+    private boolean tested;
+
+    Promises(Archive archive) {
+        this.archive = archive;
+    }
+
+    /** Whether an event occurred that one of them is about: a node led, or a value was proposed. */
+    boolean tested() {
+        return tested;
+    }
+
+    /**
+     * Whether the event cannot be part of a violation yet: a node follows, accepts or stands for
+     * election.
+     */
+    private static boolean isIdle(Insight event) {
+        return event instanceof Noted noted
+                && noted.fact() instanceof Fact.Role role
+                && !Roles.leads(role);
+    }
+
+    Memory nothing() {
+        return new Memory(0, null, archive.notes(List.of()), null);
+    }
+
+    /** The data after these notes. */
+    Memory after(Memory before, Notes notes) {
+        if (notes.events().isEmpty()) {
+            return before;
+        }
+        Memory next = before.next.get(notes.number());
+        if (next == null) {
+            next = added(before, notes);
+            before.next.put(notes.number(), next);
+        }
+        return next;
+    }
+
+    private Memory added(Memory before, Notes notes) {
+        Deque<Notes> all = new ArrayDeque<>();
+        for (Memory at = before; at != null; at = at.before) {
+            all.push(at.notes);
+        }
+        Guard guard = new Guard();
+        all.forEach(earlier -> show(guard, earlier));
+        Breach breach = show(guard, notes);
+        if (breach != null) {
+            return new Memory(0, before, notes, breach);
+        }
+        long code = archive.codeOf(guard);
+        return known.computeIfAbsent(code, unused -> new Memory(code, before, notes, null));
+    }
+
+    private @Nullable Breach show(Guard guard, Notes notes) {
+        Breach first = null;
+        for (Insight event : notes.events()) {
+            tested |= Guard.concerns(event) && !isIdle(event);
+            Breach breach = guard.see(event);
+            first = first == null ? breach : first;
+        }
+        return first;
+    }
+}

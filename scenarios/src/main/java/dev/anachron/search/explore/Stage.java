@@ -1,0 +1,137 @@
+package dev.anachron.search.explore;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.fault.process.Upgrade;
+import dev.anachron.load.Draft;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.scenario.Setup;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A cluster between two steps of a rolling upgrade.
+ *
+ * @param version the version to which nodes are upgraded
+ * @param upgraded the nodes that have it already
+ * @param before the nodes that have kept the version of an earlier upgrade
+ * @param yaml the scenario with these versions from the start
+ */
+public record Stage(String version, List<NodeId> upgraded, List<NodeId> before, String yaml) {
+    public Stage {
+        upgraded = List.copyOf(upgraded);
+        before = List.copyOf(before);
+    }
+
+    /**
+     * All stages of the upgrades in a scenario, from the one before the first to the one after the
+     * last, ways back included; empty if there is none, or if one goes by roles, which change.
+     */
+    public static List<Stage> of(String yaml) {
+        Setup setup = setup(yaml);
+        List<NodeId> nodes = setup.cluster().nodes();
+        List<Upgrade> upgrades = setup.faults().stream()
+                .sorted(Comparator.comparingLong(Setup.PlannedFault::atNanos))
+                .map(Setup.PlannedFault::fault)
+                .filter(Upgrade.class::isInstance)
+                .map(Upgrade.class::cast)
+                .toList();
+        Map<NodeId, String> versions = new TreeMap<>();
+        setup.cluster()
+                .versions()
+                .forEach((name, version) ->
+                        version.nodes().forEach(node -> versions.put(node, name)));
+        Map<String, Stage> stages = new LinkedHashMap<>();
+        List<NodeId> earlier = new ArrayList<>();
+        for (Upgrade upgrade : upgrades) {
+            List<NodeId> order = upgrade.targets().equals(List.of("all"))
+                    ? nodes
+                    : upgrade.targets().stream().map(NodeId::new).toList();
+            if (!nodes.containsAll(order)) {
+                return List.of();
+            }
+            if (stages.isEmpty()) {
+                add(
+                        new Stage(
+                                upgrade.version(),
+                                List.of(),
+                                List.of(),
+                                with(versions, setup, yaml)),
+                        stages);
+            }
+            earlier.removeAll(order);
+            for (int steps = 1; steps <= order.size(); steps++) {
+                versions.put(order.get(steps - 1), upgrade.version());
+                add(
+                        new Stage(
+                                upgrade.version(),
+                                order.subList(0, steps),
+                                earlier,
+                                with(versions, setup, yaml)),
+                        stages);
+            }
+            for (int steps = 1; upgrade.backNanos() > 0 && steps <= order.size(); steps++) {
+                versions.remove(order.get(steps - 1));
+                add(
+                        new Stage(
+                                upgrade.version(),
+                                order.subList(steps, order.size()),
+                                earlier,
+                                with(versions, setup, yaml)),
+                        stages);
+            }
+            if (upgrade.backNanos() == 0) {
+                earlier.addAll(order);
+            }
+        }
+        return List.copyOf(stages.values());
+    }
+
+    /** Clusters that were there before need not be explored again. */
+    private static void add(Stage stage, Map<String, Stage> stages) {
+        stages.putIfAbsent(stage.yaml, stage);
+    }
+
+    private static String with(Map<NodeId, String> versions, Setup setup, String yaml) {
+        Draft draft = Draft.of(yaml);
+        for (String name : setup.cluster().versions().keySet()) {
+            List<String> having = setup.cluster().nodes().stream()
+                    .filter(node -> name.equals(versions.get(node)))
+                    .map(NodeId::name)
+                    .toList();
+            String path = "cluster.versions." + name + ".nodes";
+            draft = having.isEmpty() ? draft.without(path) : draft.with(path, having.toString());
+        }
+        return draft.yaml();
+    }
+
+    private static Setup setup(String yaml) {
+        try {
+            return ScenarioLoader.load(new Source("what is explored", yaml), Overrides.NONE)
+                    .scenario()
+                    .variants()
+                    .get(0)
+                    .setup();
+        } catch (InvalidScenarioException e) {
+            throw new UnexplorableException(e.problems().get(0).toString());
+        }
+    }
+
+    /** {@code when c and a have version new}. */
+    public String text() {
+        return upgraded.isEmpty()
+                ? "before the upgrade to version " + version
+                : "when " + NodeId.list(upgraded) + (upgraded.size() == 1 ? " has" : " have")
+                        + " version " + version
+                        + (before.isEmpty()
+                                ? ""
+                                : ", and " + NodeId.list(before) + " that of the upgrade before");
+    }
+}

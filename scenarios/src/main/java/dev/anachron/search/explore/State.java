@@ -1,0 +1,98 @@
+package dev.anachron.search.explore;
+
+import dev.anachron.base.RandomStream;
+
+import java.util.Arrays;
+
+/** The state of the cluster between two steps. */
+final class State {
+    /** In the order of discovery, from 0. */
+    final int number;
+    /** The state of each party. */
+    final Local[] locals;
+    /** The messages under way, by number. A lost message stays here for ever. */
+    final Letter[] letters;
+
+    final Memory memory;
+    /** The numbers of timers that fired and of crashes so far. */
+    final int timeouts;
+
+    final int crashes;
+    /** The hash of the state: the sum of the hashes of its parts. */
+    final long code;
+
+    State(
+            int number,
+            Local[] locals,
+            Letter[] letters,
+            Memory memory,
+            int timeouts,
+            int crashes,
+            long code) {
+        this.number = number;
+        this.locals = locals;
+        this.letters = letters;
+        this.memory = memory;
+        this.timeouts = timeouts;
+        this.crashes = crashes;
+        this.code = code;
+    }
+
+    /** The hash of the state after a step, computed before that state is created. */
+    long codeAfter(int taken, Step step, Memory remembered) {
+        long after = code + step.code + remembered.code - memory.code;
+        return taken >= 0
+                ? after - letters[taken].code()
+                : after
+                        - trouble(timeouts, crashes)
+                        + trouble(timeoutsAfter(step), crashesAfter(step));
+    }
+
+    State after(int taken, Step step, Memory remembered, int nextNumber) {
+        Local[] next = Arrays.copyOf(locals, locals.length);
+        next[step.next.party] = step.next;
+        return new State(
+                nextNumber,
+                next,
+                lettersAfter(taken, step.sent),
+                remembered,
+                timeoutsAfter(step),
+                crashesAfter(step),
+                codeAfter(taken, step, remembered));
+    }
+
+    private int timeoutsAfter(Step step) {
+        return timeouts + (step.input instanceof Input.Fired ? 1 : 0);
+    }
+
+    private int crashesAfter(Step step) {
+        return crashes + (step.input instanceof Input.Restarted ? 1 : 0);
+    }
+
+    private static long trouble(int timeouts, int crashes) {
+        return RandomStream.splitMix(((long) timeouts << 32) + crashes);
+    }
+
+    /**
+     * The messages after the one at this index is received, if there is one, and these are sent.
+     */
+    Letter[] lettersAfter(int taken, Letter[] sent) {
+        int left = letters.length - (taken < 0 ? 0 : 1);
+        Letter[] after = new Letter[left + sent.length];
+        int count = 0;
+        for (int i = 0; i < letters.length; i++) {
+            if (i != taken) {
+                after[count++] = letters[i];
+            }
+        }
+        for (Letter letter : sent) {
+            int place = count++;
+            while (place > 0 && after[place - 1].number() > letter.number()) {
+                after[place] = after[place - 1];
+                place--;
+            }
+            after[place] = letter;
+        }
+        return after;
+    }
+}

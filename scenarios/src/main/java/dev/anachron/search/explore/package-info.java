@@ -1,0 +1,14 @@
+/**
+ * Examines all possible runs of a small cluster: messages overtake each other or are lost, timers
+ * fire at any time, nodes crash and start again, in every order.
+ *
+ * <p>The behaviour of a process depends only on its inputs. So its states are stored once,
+ * separately from those of the cluster, with the result of each input (Guerraoui and Yabandeh,
+ * "Model checking a networked system without the network", NSDI 2011). A state of the cluster is
+ * only a few references. Different orders of independent steps lead to the same state, which is
+ * examined once.
+ */
+@NullMarked
+package dev.anachron.search.explore;
+
+import org.jspecify.annotations.NullMarked;

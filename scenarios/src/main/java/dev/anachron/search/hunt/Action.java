@@ -1,0 +1,263 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.load.yaml.Quantities;
+
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.Shards;
+import dev.anachron.base.SimTime;
+import dev.anachron.fault.Cue;
+import dev.anachron.fault.Targets;
+import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Trees;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One fault of a {@link FaultPattern}. Its kind, form and role stay the same each time; nodes and lengths are drawn again. */
+final class Action {
+
+    private static final Trees TREES = FaultSampler.TREES;
+
+    /** The least common multiple of 1 to 8, so that its remainders are even and mostly independent. */
+    private static final int FORMS = 840;
+
+    private final Stage stage;
+    private final RandomStream random;
+    private final Disruption kind;
+    private final Victim victim;
+
+    /** Chooses among the forms of its kind. */
+    private final int form;
+
+    /** The type of the messages that it concerns; null for all. */
+    private final @Nullable String type;
+
+    /** Whether it concerns all messages between its target and the other nodes, which takes two faults. */
+    private final boolean bothWays;
+
+    private final long scaleNanos;
+    private final @Nullable Tree until;
+
+    private enum Victim {
+        /** The node that had the event. */
+        IT,
+        LEADER,
+        /** The same random node as in the other faults of this strike. */
+        FIRST,
+        /** Another random node. */
+        SECOND,
+        CLIENT
+    }
+
+    Action(FaultSampler sampler, boolean triggered, @Nullable Tree until) {
+        this.stage = sampler.stage();
+        this.random = sampler.random();
+        // A restart right after an event shows whether the node has saved what it did.
+        boolean restarts = triggered
+                && stage.disruptions().contains(Disruption.RESTART)
+                && random.chance(0.12);
+        this.kind = restarts ? Disruption.RESTART : random.pick(stage.disruptions());
+        boolean leads = sampler.vocabulary().cues().contains(Cue.ELECTION);
+        boolean ofFollower = kind == Disruption.TIMEOUT || kind == Disruption.TRANSFER;
+        boolean ofAnyParty =
+                kind == Disruption.PAUSE || kind == Disruption.PARTITION || kind.isOfMessages();
+        if (ofAnyParty
+                && !stage.calm().clients().isEmpty()
+                && random.chance(kind == Disruption.PAUSE ? 0.3 : 0.07)) {
+            this.victim = Victim.CLIENT;
+        } else if (restarts || (triggered && random.chance(ofFollower ? 0.15 : 0.65))) {
+            this.victim = Victim.IT;
+        } else if (leads && !ofFollower && random.chance(0.45)) {
+            this.victim = Victim.LEADER;
+        } else {
+            this.victim = random.chance(0.6) ? Victim.FIRST : Victim.SECOND;
+        }
+        this.form = random.nextInt(FORMS);
+        List<String> types = sampler.vocabulary().types();
+        this.bothWays = kind.isOfMessages() && random.chance(0.3);
+        this.type = !bothWays && !types.isEmpty() && random.chance(0.4) ? random.pick(types) : null;
+        this.scaleNanos = (bothWays && random.chance(0.6)
+                        ? 2 * stage.scales().timeoutNanos()
+                        : stage.scales().scaleNanos(random))
+                * (until == null ? 1 : 2);
+        this.until = kind.lasts() ? until : null;
+    }
+
+    /**
+     * The faults for one strike; none if the cluster is too small for it.
+     *
+     * @param event null to strike at once
+     * @param afterNanos the time from the event on
+     * @param nodes all nodes in a random order
+     */
+    List<Experiment.Strike> strikes(
+            long atNanos, Tree.@Nullable Mapping event, long afterNanos, List<String> nodes) {
+        String target = target(nodes);
+        Object argument = argument(target, nodes);
+        if (!bothWays || !(argument instanceof Tree.Mapping messages)) {
+            return argument == null
+                    ? List.of()
+                    : List.of(strike(atNanos, event, afterNanos, argument));
+        }
+        // The target is heard for a little longer than it hears, so that answers to it are caught.
+        long laterNanos = Times.moment(
+                random.between(0, 2 * stage.scales().gapNanos()), stage.scales().latencyNanos());
+        Tree outgoing = between(messages, target, "all");
+        return List.of(
+                strike(atNanos, event, afterNanos, between(messages, "all", target)),
+                event == null
+                        ? strike(atNanos + laterNanos, null, 0, outgoing)
+                        : strike(atNanos, event, afterNanos + laterNanos, outgoing));
+    }
+
+    private Experiment.Strike strike(
+            long atNanos, Tree.@Nullable Mapping event, long afterNanos, Object argument) {
+        Tree when = event == null || afterNanos == 0
+                ? event
+                : event.with(TREES.entry("after", Times.length(afterNanos)));
+        String length = kind.lasts()
+                ? Times.length(random.between(scaleNanos / 3, scaleNanos * 5 / 3))
+                : null;
+        return new Experiment.Strike(
+                atNanos,
+                kind,
+                false,
+                TREES.map(
+                        "at",
+                        Quantities.durationText(atNanos),
+                        "when",
+                        when,
+                        "until",
+                        until,
+                        "for",
+                        length,
+                        kind.text(),
+                        argument));
+    }
+
+    private static Tree between(Tree.Mapping fault, String from, String to) {
+        return fault.with(TREES.entry("from", from)).with(TREES.entry("to", to));
+    }
+
+    private String target(List<String> nodes) {
+        Shards shards = stage.calm().cluster().shards();
+        return switch (victim) {
+            case IT -> Targets.IT;
+            case LEADER ->
+                shards.divided()
+                        ? Targets.of("leader", random.pick(shards.all()).name())
+                        : "leader";
+            case CLIENT -> random.pick(stage.calm().clients()).settings().id().name();
+            case FIRST -> nodes.get(0);
+            case SECOND -> nodes.get(Math.min(1, nodes.size() - 1));
+        };
+    }
+
+    private @Nullable Object argument(String target, List<String> nodes) {
+        String last = nodes.get(nodes.size() - 1);
+        List<String> two = target.equals(last) ? List.of(target) : List.of(target, last);
+        return switch (kind) {
+            case PARTITION -> nodes.size() < 2 ? null : partition(target, two, nodes);
+            case HOLD -> messages(target, last);
+            case CRASH, RESTART, POWER_CUT -> form % 8 == 0 ? "all" : form % 8 == 1 ? two : target;
+            case PAUSE -> form % 3 == 0 ? TREES.map("on", target, "within", "handler") : target;
+            case TIMEOUT -> form % 2 == 0 ? two : target;
+            case LOSS ->
+                messages(target, last).with(TREES.entry("share", form % 5 < 2 ? "100%" : "40%"));
+            case DELAY ->
+                messages(target, last)
+                        .with(TREES.entry(
+                                "by",
+                                form % 5 < 2
+                                        ? spread()
+                                        : Times.length(
+                                                form % 5 == 2
+                                                        ? stage.scales().scaleNanos(random)
+                                                        : random.between(
+                                                                scaleNanos / 3, scaleNanos))));
+            case DUPLICATE ->
+                messages(target, last)
+                        .with(TREES.entry("share", "80%"))
+                        .with(TREES.entry("by", spread()));
+            case REORDER ->
+                messages(target, last)
+                        .with(TREES.entry("share", "50%"))
+                        .with(TREES.entry("by", "0ms.." + Times.length(scaleNanos)));
+            case CLOCK -> clock(target);
+            case DISK ->
+                form % 2 == 0
+                        ? TREES.map("on", target, "stall", true)
+                        : TREES.map("on", target, "slow", spread());
+            case MEMBERSHIP -> membership(target, two, nodes);
+            case TRANSFER -> target;
+            case BYZANTINE -> treason();
+        };
+    }
+
+    private Tree spread() {
+        return TREES.map(
+                "uniform",
+                "1us.."
+                        + Times.length(
+                                Math.max(2 * SimTime.MICRO, stage.scales().scaleNanos(random))));
+    }
+
+    private @Nullable Object partition(String target, List<String> two, List<String> nodes) {
+        List<String> others = List.of(Targets.OTHERS);
+        return switch (form % 7) {
+            case 0, 1 -> List.of(List.of(target), others);
+            case 2, 3 -> List.of(nodes.size() > 3 ? two : List.of(target), others);
+            case 4 -> TREES.map("from", target, "to", Targets.OTHERS);
+            case 5 -> TREES.map("from", Targets.OTHERS, "to", target);
+            default -> two.size() < 2 ? null : List.of(two.subList(0, 1), two.subList(1, 2));
+        };
+    }
+
+    /** The messages from the target or to it, between it and nodes or any party; or all messages. */
+    private Tree.Mapping messages(String target, String other) {
+        return switch (form % 6) {
+            case 0 -> TREES.map("type", type, "from", target, "to", "all");
+            case 1 -> TREES.map("type", type, "from", "all", "to", target);
+            case 2 -> TREES.map("type", type, "from", target);
+            case 3 -> TREES.map("type", type, "to", target);
+            case 4 -> TREES.map("type", type, "from", target, "to", other);
+            default -> TREES.map("type", type);
+        };
+    }
+
+    private Tree clock(String target) {
+        String sign = random.chance(0.5) ? "-" : "";
+        return form % 2 == 0
+                ? TREES.map(
+                        "on",
+                        target,
+                        "drift",
+                        sign + random.pick(List.of("10%", "50%", "90%")),
+                        "back",
+                        "step")
+                : TREES.map(
+                        "on",
+                        target,
+                        "jump",
+                        sign + Times.length(stage.scales().scaleNanos(random)));
+    }
+
+    private Tree membership(String target, List<String> two, List<String> nodes) {
+        return switch (random.chance(0.5) ? form % 5 : random.nextInt(5)) {
+            case 0, 1 -> TREES.map("remove", target);
+            case 2 -> TREES.map("remove", two);
+            case 3 -> TREES.map("add", nodes.get(0));
+            default -> TREES.map("add", "all");
+        };
+    }
+
+    private Tree treason() {
+        String traitor = random.pick(stage.traitors());
+        return switch (form % 7) {
+            case 0, 1, 2 -> TREES.map("on", traitor, "equivocate", "50%");
+            case 3, 4 -> TREES.map("on", traitor, "forge", form % 2 == 0 ? "100%" : "30%");
+            case 5 -> TREES.map("on", traitor, "replay", "50%");
+            default -> TREES.map("on", traitor, "mute", true);
+        };
+    }
+}

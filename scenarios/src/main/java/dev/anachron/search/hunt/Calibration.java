@@ -1,0 +1,155 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Observer;
+import dev.anachron.engine.SecondLook;
+import dev.anachron.engine.SimulationException;
+import dev.anachron.fault.Cue;
+import dev.anachron.history.Operation;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Setting;
+import dev.anachron.spi.Timer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Learns from a run without faults what a cluster's time-outs are, and what its clients do. */
+final class Calibration implements Observer {
+
+    private static final long LONGEST_NANOS = SimTime.seconds(300);
+    private static final int MESSAGES_AT_MOST = 10_000;
+    private static final int OPERATIONS = 30;
+    private static final int TIMEOUTS = 3;
+
+    /** For nodes without timers. It is the time after which clients ask again by default. */
+    private static final long USUAL_NANOS = 100 * SimTime.MILLI;
+
+    /** Longer timers never fire in a hunt. */
+    private static final long TIMEOUT_AT_MOST_NANOS = SimTime.seconds(60);
+
+    final Vocabulary vocabulary;
+
+    private final List<NodeId> nodes;
+    private final boolean hasClients;
+
+    /** By the class of a timer, the first delays with which nodes set it. */
+    private final SortedMap<String, List<Long>> delays = new TreeMap<>();
+
+    private final List<Operation> operations = new ArrayList<>();
+    private final List<Command> commands = new ArrayList<>();
+    private long longestNanos = USUAL_NANOS;
+    private long anyTimerNanos;
+    private int messages;
+    private long endNanos;
+
+    private Calibration(Setup setup) {
+        this.nodes = setup.cluster().nodes();
+        this.hasClients = !setup.clients().isEmpty();
+        this.vocabulary = new Vocabulary(setup.cluster().protocol());
+    }
+
+    static Calibration of(Setup calm) {
+        Calibration calibration = new Calibration(calm);
+        try {
+            calibration.endNanos = SecondLook.observed(
+                            calm.lasting(LONGEST_NANOS), 1, events -> {}, calibration)
+                    .simulatedNanos();
+        } catch (SimulationException e) {
+            // The hunt will report it, with the smallest scenario.
+        }
+        return calibration;
+    }
+
+    @Override
+    public void timerSet(NodeId party, Timer timer, long delayNanos) {
+        anyTimerNanos = Math.max(anyTimerNanos, delayNanos);
+        if (nodes.contains(party)
+                && delayNanos >= SimTime.MILLI
+                && delayNanos <= TIMEOUT_AT_MOST_NANOS) {
+            List<Long> first = delays.computeIfAbsent(
+                    timer.text().split(" ", 2)[0], unused -> new ArrayList<>());
+            if (first.size() < OPERATIONS) {
+                first.add(delayNanos);
+                longestNanos = Math.max(longestNanos, median(first));
+            }
+        }
+    }
+
+    @Override
+    public void noted(long atNanos, NodeId party, Fact fact) {
+        vocabulary.add(Cue.of(fact));
+    }
+
+    @Override
+    public void received(long atNanos, NodeId receiver, Message message) {
+        messages++;
+        vocabulary.add(message);
+    }
+
+    @Override
+    public void invoked(long atNanos, NodeId client, Command command) {
+        commands.add(command);
+    }
+
+    @Override
+    public void completed(Operation operation) {
+        operations.add(operation);
+    }
+
+    @Override
+    public boolean hasSeenEnough(long nowNanos) {
+        return nowNanos >= TIMEOUTS * longestNanos
+                ? !hasClients || operations.size() >= OPERATIONS || messages >= MESSAGES_AT_MOST
+                : messages >= 10 * MESSAGES_AT_MOST;
+    }
+
+    private static long median(List<Long> some) {
+        return some.stream().sorted().toList().get(some.size() / 2);
+    }
+
+    /**
+     * The usual delay of each kind of timer, and the durations that the scenario sets; the longest last. If nodes set no
+     * timer, the defaults of durations count, too.
+     */
+    List<Long> timeoutsNanos(Setup.Cluster cluster, List<String> written) {
+        List<Long> timers =
+                delays.values().stream().map(Calibration::median).sorted().toList();
+        List<Long> settings = cluster.protocol().settings().stream()
+                .filter(setting -> setting.kind() == Setting.Kind.DURATION
+                        && cluster.settings().has(setting.name()))
+                .filter(setting -> timers.isEmpty() || written.contains(setting.name()))
+                .map(setting -> cluster.settings().duration(setting.name()))
+                .filter(nanos -> nanos >= SimTime.MILLI && nanos <= TIMEOUT_AT_MOST_NANOS)
+                .sorted()
+                .toList();
+        List<Long> all =
+                Stream.concat(timers.stream(), settings.stream()).sorted().toList();
+        return all.isEmpty() ? List.of(USUAL_NANOS) : all;
+    }
+
+    /** Whether a timer is longer than any that a calm cluster sets. */
+    boolean isBackedOff(long delayNanos) {
+        return delayNanos > 2 * longestNanos
+                && (anyTimerNanos <= TIMEOUT_AT_MOST_NANOS || delayNanos > anyTimerNanos);
+    }
+
+    /** All that clients sent. */
+    List<Command> commands() {
+        return commands;
+    }
+
+    /** The commands that were still served towards the end. */
+    List<Command> servedLate() {
+        return operations.stream()
+                .filter(one -> one.ok() && one.returnedNanos() > endNanos / 2)
+                .map(Operation::command)
+                .toList();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The state of a cluster without names, times and absolute numbers, so that many runs reach the same one (Gulcan and others,
+ * OOPSLA 2025). It follows facts, or the types of messages if nodes note none.
+ */
+final class ClusterState {
+
+    /** Greater distances count as this one. */
+    private static final int FAR = 2;
+
+    private final List<NodeId> ids;
+    private final Replica[] replicas;
+
+    private static final class Replica {
+        int role;
+        long epoch;
+        long votedIn = -1;
+        long length;
+        long lastEpoch;
+        long committed;
+
+        /** Its latest facts or messages that say nothing about a log. */
+        int recent;
+    }
+
+    ClusterState(List<NodeId> nodes) {
+        this.ids = nodes;
+        this.replicas = new Replica[nodes.size()];
+        Arrays.setAll(replicas, unused -> new Replica());
+    }
+
+    /** Takes a fact; returns whether the state may have changed. */
+    boolean noted(NodeId party, Fact fact) {
+        int index =
+                fact instanceof Fact.Apply || fact instanceof Fact.Served ? -1 : ids.indexOf(party);
+        if (index < 0) {
+            return false;
+        }
+        Replica replica = replicas[index];
+        if (fact instanceof Fact.Append append) {
+            holds(replica, append.entry());
+        } else if (fact instanceof Fact.Commit commit) {
+            replica.committed = commit.index();
+        } else if (fact instanceof Fact.Role role) {
+            replica.role = role.leads() ? 2 : role.stands() ? 1 : 0;
+            replica.epoch = role.epoch();
+        } else if (fact instanceof Fact.Voted vote) {
+            replica.votedIn = vote.epoch();
+        } else if (fact instanceof Fact.Truncate truncate) {
+            replica.length = truncate.fromIndex() - 1;
+        } else if (fact instanceof Fact.Accepted accepted) {
+            holds(replica, accepted.proposal());
+        } else if (fact instanceof Fact.Chosen chosen) {
+            replica.committed = chosen.proposal().position();
+        } else if (fact instanceof Fact.Stored stored) {
+            holds(replica, stored.version());
+        } else if (fact instanceof Fact.Snapshot snapshot) {
+            replica.length = Math.max(replica.length, snapshot.last().position());
+        } else if (!(fact instanceof Fact.Recover)) {
+            replica.recent = fact.getClass().getName().hashCode()
+                    + (fact instanceof Fact.Progress step ? step.stage().name().hashCode() : 0);
+        }
+        return true;
+    }
+
+    private static void holds(Replica replica, Version entry) {
+        replica.length = entry.position();
+        replica.lastEpoch = entry.epoch();
+    }
+
+    /** Takes a message for a node that notes nothing; returns whether the state may have changed. */
+    boolean received(NodeId party, Message message) {
+        int index = ids.indexOf(party);
+        if (index >= 0) {
+            replicas[index].recent =
+                    replicas[index].recent << 16 | (message.type().hashCode() & 0xffff);
+        }
+        return index >= 0;
+    }
+
+    /** States that differ only in the names of their nodes have equal hashes. */
+    long hash() {
+        long epoch = 0;
+        long length = 0;
+        long lastEpoch = 0;
+        long committed = 0;
+        for (Replica one : replicas) {
+            epoch = Math.max(epoch, one.epoch);
+            length = Math.max(length, one.length);
+            lastEpoch = Math.max(lastEpoch, one.lastEpoch);
+            committed = Math.max(committed, one.committed);
+        }
+        long hash = 0;
+        for (Replica one : replicas) {
+            long code = one.role;
+            code = 2 * code + (one.votedIn == epoch ? 1 : 0);
+            code = 2 * code + (one.epoch < epoch ? 1 : 0);
+            code = 3 * code + Math.min(FAR, lastEpoch - one.lastEpoch);
+            code = 3 * code + 1 + Long.signum(one.length - committed);
+            code = 2 * code + (one.length < length ? 1 : 0);
+            hash += RandomStream.splitMix((code << 32) ^ one.recent);
+        }
+        return hash;
+    }
+}

@@ -1,0 +1,74 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.load.yaml.Quantities;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.convergence.Convergence;
+import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Tree;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * One run of a hunt.
+ *
+ * @param faults in the order of their {@code at}
+ * @param endNanos the moment after which no fault begins to wait
+ */
+record Experiment(Stage stage, long seed, List<Strike> faults, long endNanos) {
+
+    private static final int KEYS_AT_MOST = 4;
+
+    /**
+     * A fault.
+     *
+     * @param forGood whether it never ends
+     * @param tree the item of {@code faults}
+     */
+    record Strike(long atNanos, Disruption kind, boolean forGood, Tree tree) {}
+
+    Experiment {
+        faults = faults.stream()
+                .sorted(Comparator.comparingLong(Strike::atNanos))
+                .toList();
+    }
+
+    /** The scenario. It is long enough for faults that strike late, and for the quiet time after them. */
+    Draft draft(Subject subject) {
+        Draft draft = stage.draft()
+                .with("seed", FaultSampler.TREES.of(seed))
+                .with(
+                        "duration",
+                        FaultSampler.TREES.of(Quantities.durationText(
+                                endNanos + 3 * subject.quietNanos() + SimTime.seconds(3))));
+        long lastNanos = faults.stream().mapToLong(Strike::atNanos).reduce(endNanos, Math::max);
+        Optional<Draft> asWritten =
+                subject.withFinalReads(draft, lastNanos + subject.longestTimeoutNanos());
+        if (asWritten.isPresent()) {
+            draft = asWritten.get();
+        } else if (stage.finalReads()) {
+            Set<String> keys = subject.calibration.commands().stream()
+                    .map(Command::key)
+                    .distinct()
+                    .limit(KEYS_AT_MOST)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            draft = Load.withFinalReads(
+                    draft,
+                    stage.calm(),
+                    keys,
+                    endNanos,
+                    endNanos + Math.max(subject.quietNanos(), Convergence.QUIET_NANOS) * 3 / 2);
+        }
+        return faults.isEmpty()
+                ? draft
+                : draft.with(
+                        "faults",
+                        FaultSampler.TREES.of(faults.stream().map(Strike::tree).toList()));
+    }
+}

@@ -1,0 +1,224 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.check.Checkers;
+import dev.anachron.check.lattice.Lattice;
+import dev.anachron.load.Draft;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.report.Doubt;
+import dev.anachron.report.SearchOutcome;
+import dev.anachron.search.shrink.Shrink;
+import dev.anachron.search.shrink.Specimen;
+import dev.anachron.search.parallel.Engine;
+import dev.anachron.search.parallel.EngineException;
+import dev.anachron.search.parallel.InOrder;
+import dev.anachron.store.TraceStores;
+import dev.anachron.sweep.Design.Part;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Searches for a run in which a cluster breaks a promise, stalls or throws an exception. The same scenario, seed and number of
+ * runs give the same result with any engine.
+ */
+public final class Hunt {
+
+    private final Draft written;
+    private final Subject subject;
+
+    /**
+     * When a hunt without a finding ends: at whichever limit comes first.
+     *
+     * @param runs those of all parts together
+     * @param nanos real time
+     * @param part the share of the rounds that this process runs
+     */
+    public record Budget(long runs, long nanos, Part part) {
+
+        /** For a limit that is not given. */
+        public static final long UNLIMITED = Long.MAX_VALUE / 4;
+    }
+
+    /** Follows a hunt. Several threads may call it. */
+    public interface Watcher {
+
+        /** Is asked before each run on this machine. */
+        default boolean goesOn() {
+            return true;
+        }
+
+        /** A run has failed. An earlier one that is still under way may take its place. */
+        default void seen(Sighting sighting) {}
+
+        /** A round has ended. */
+        default void counted(Tried tried, List<Sighting> findings) {}
+    }
+
+    /**
+     * The result of a hunt.
+     *
+     * @param sightings the first run for each cause
+     * @param lookalikes runs that may share a cause with one of those, but do not {@linkplain Sighting#repeats repeat} it
+     * @param doubts why the runs prove too little if there is no finding
+     */
+    public record Result(
+            Tried tried, List<Sighting> sightings, List<Sighting> lookalikes, List<Doubt> doubts) {
+        public SearchOutcome outcome() {
+            return SearchOutcome.of(!sightings.isEmpty(), doubts);
+        }
+    }
+
+    /**
+     * Prepares a hunt, with a few calm runs.
+     *
+     * @param written a variant as a scenario of its own
+     * @throws UnhuntableException if the scope does not fit it
+     */
+    public Hunt(Draft written, Scope scope) {
+        this.written = written;
+        this.subject = new Subject(written, scope);
+    }
+
+    /** The promises of the protocol that are not judged, since the scenario does not meet their preconditions. Other
+     * isolation levels than the chosen one go without saying. */
+    public List<String> unpromised() {
+        List<String> judged = subject.demands.rows(subject.calm).stream()
+                .flatMap(row -> row.promises().stream())
+                .toList();
+        return subject.calm.cluster().protocol().promises().stream()
+                .flatMap(kept -> kept.promises().stream())
+                .filter(promise -> subject.scope.judges(promise) && subject.varied.isEmpty())
+                .filter(promise -> Checkers.TRANSACTIONS.stream()
+                        .noneMatch(level -> level.name().equals(promise)))
+                .filter(promise -> !follows(promise, judged))
+                .distinct()
+                .toList();
+    }
+
+    /** The promises that are judged only because the user names them, although the protocol states others. */
+    public List<String> unstated() {
+        List<Demands.Row> rows = subject.demands.rows(subject.calm);
+        List<String> stated = rows.stream()
+                .filter(Demands.Row::stated)
+                .flatMap(row -> row.promises().stream())
+                .toList();
+        return rows.stream()
+                .flatMap(row -> row.promises().stream())
+                .filter(promise -> !subject.calm.cluster().protocol().promises().isEmpty()
+                        && !follows(promise, stated))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean follows(String promise, List<String> others) {
+        return others.stream()
+                .anyMatch(one -> one.equals(promise)
+                        || (Lattice.has(one) && Lattice.implied(one).contains(promise)));
+    }
+
+    /**
+     * Runs the hunt.
+     *
+     * @param master and {@code jobs} are for {@link Engine#crew}
+     */
+    public Result run(
+            long seed,
+            Budget budget,
+            Engine engine,
+            @Nullable String master,
+            @Nullable Integer jobs,
+            Watcher watcher)
+            throws InterruptedException {
+        Rounds rounds = new Rounds(written, subject);
+        rounds.watchedBy(watcher);
+        Tried tried = new Tried();
+        List<Sighting> causes = new ArrayList<>();
+        List<Sighting> lookalikes = new ArrayList<>();
+        List<Sighting> all = new ArrayList<>();
+        try (Engine.Crew<Round, Round.Result> crew = engine.crew(rounds, master, jobs)) {
+            new InOrder<>(crew.jobs(), new Schedule(seed, budget, rounds, crew))
+                    .run(0, Budget.UNLIMITED, (index, result) -> {
+                        tried.add(result.tried());
+                        for (Sighting sighting : result.sightings()) {
+                            if (all.stream().noneMatch(sighting::sharesCauseWith)) {
+                                causes.add(sighting);
+                            } else if (all.stream().noneMatch(sighting::repeats)) {
+                                lookalikes.add(sighting);
+                            }
+                            if (all.stream()
+                                    .noneMatch(known -> known.symptom().isLike(sighting.symptom())
+                                            && known.broken().equals(sighting.broken())
+                                            && known.suffered().equals(sighting.suffered()))) {
+                                all.add(sighting);
+                            }
+                        }
+                        watcher.counted(tried, causes);
+                        return result.tried().runs() > 0
+                                && (causes.isEmpty() || subject.scope.all());
+                    });
+        } catch (IllegalStateException e) {
+            throw e.getCause() instanceof EngineException failure ? failure : e;
+        } finally {
+            rounds.end();
+        }
+        return new Result(tried, causes, lookalikes, tried.doubts(subject.scope.promises()));
+    }
+
+    /** The rounds of one part in their order. A round after the end of the budget has no runs. */
+    private static final class Schedule implements InOrder.Work<Round.Result> {
+        private final long seed;
+        private final Budget budget;
+        private final Rounds rounds;
+        private final Engine.Crew<Round, Round.Result> crew;
+        private final long begunNanos = System.nanoTime();
+
+        Schedule(long seed, Budget budget, Rounds rounds, Engine.Crew<Round, Round.Result> crew) {
+            this.seed = seed;
+            this.budget = budget;
+            this.rounds = rounds;
+            this.crew = crew;
+        }
+
+        private Round round(long task) {
+            long index = task * budget.part().of() + budget.part().index() - 1;
+            return Round.of(
+                    seed, index, budget.runs(), budget.nanos() - (System.nanoTime() - begunNanos));
+        }
+
+        @Override
+        public Round.Result result(long task) {
+            Round round = round(task);
+            return round.runs() == 0 || round.nanos() <= 0
+                    ? new Round.Result(new Tried(), List.of())
+                    : crew.run(List.of(round)).get(0);
+        }
+
+        @Override
+        public Round.Result givenUp(long task) {
+            return rounds.givenUp(round(task));
+        }
+
+        @Override
+        public boolean progresses(long task) {
+            return rounds.progresses(round(task));
+        }
+
+        @Override
+        public long patienceNanos() {
+            return crew.patienceNanos();
+        }
+    }
+
+    /** The smallest scenario with the symptom of a sighting. */
+    public Draft smallest(Sighting sighting, int jobs, Shrink.Watcher watcher) {
+        return new Reduction(subject, sighting.symptom(), written.rewritten(sighting.yaml()))
+                .smallest(jobs, watcher);
+    }
+
+    /** Runs the smallest scenario of a sighting for its story and its page; empty if the simulation cannot go on in it. */
+    public Optional<Specimen> told(Sighting sighting, Draft smallest, TraceStores stores)
+            throws InvalidScenarioException {
+        return new Reduction(subject, sighting.symptom(), smallest).told(stores);
+    }
+}

@@ -1,0 +1,257 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.load.yaml.Quantities;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
+import dev.anachron.client.ReadPolicies;
+import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Trees;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.ClientPlan;
+import dev.anachron.scenario.Setup.Cluster;
+import dev.anachron.spi.Setting;
+import dev.anachron.spi.Settings;
+import dev.anachron.workload.Workload;
+import dev.anachron.workload.WorkloadKind;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** Chooses the clients of an experiment. Their workloads and levels stay; how often and whom they ask changes. */
+final class Load {
+
+    private static final Trees TREES = FaultSampler.TREES;
+
+    /** Two that contend, and one that looks on. */
+    private static final int CLIENTS = 3;
+
+    /** For clients that have only followed a script. */
+    private static final List<String> WORKLOADS = List.of("lock", "register", "list-append");
+
+    private Load() {}
+
+    /** The scenario with a few clients that all keep asking. A change that the scenario cannot take is left out. */
+    static Draft prepared(Draft written, Scope scope) {
+        Draft draft = written;
+        for (int i = 1; i <= written.size("clients"); i++) {
+            String client = "clients." + i;
+            draft = draft.without(client + ".from").without(client + ".until");
+            for (String workload : WORKLOADS) {
+                if (draft.at(client + ".workload") == null) {
+                    draft = ifValid(draft.with(client + ".workload", TREES.of(workload)), draft);
+                }
+            }
+            for (String workload : draft.keys(client + ".workload")) {
+                draft = draft.without(
+                        client + ".workload." + workload + "." + Workload.UNTIL.name());
+            }
+        }
+        return scope.keeps(Scope.Part.LOAD) ? draft : ifValid(few(draft), draft);
+    }
+
+    private static Draft ifValid(Draft changed, Draft before) {
+        return changed.setup().isPresent() ? changed : before;
+    }
+
+    /** Writes groups out as a few single clients, and repeats clients until there are enough. */
+    private static Draft few(Draft draft) {
+        List<Tree.Mapping> clients = new ArrayList<>();
+        int entries = draft.size("clients");
+        for (int i = 1; i <= entries; i++) {
+            Tree.Mapping client = client(draft, i);
+            String count = draft.text("clients." + i + ".count");
+            if (count.isEmpty()) {
+                clients.add(client);
+            }
+            for (int member = 1;
+                    !count.isEmpty() && member <= (count.equals("1") ? 1 : 2);
+                    member++) {
+                clients.add(
+                        client.without("count").with(TREES.entry("name", name(client) + member)));
+            }
+        }
+        List<String> taken = new ArrayList<>(clients.stream().map(Load::name).toList());
+        boolean inRegions = draft.at("network.regions") != null;
+        for (int i = 0; !inRegions && !clients.isEmpty() && clients.size() < CLIENTS; i++) {
+            String stem = name(clients.get(i)).replaceFirst("\\d+$", "");
+            String name = IntStream.iterate(2, n -> n + 1)
+                    .mapToObj(n -> stem + n)
+                    .filter(one -> !taken.contains(one))
+                    .findFirst()
+                    .orElseThrow();
+            taken.add(name);
+            clients.add(clients.get(i).with(TREES.entry("name", name)));
+        }
+        return clients.isEmpty() ? draft : draft.with("clients", TREES.of(clients));
+    }
+
+    private static Tree.Mapping client(Draft draft, int number) {
+        return (Tree.Mapping) Objects.requireNonNull(draft.at("clients." + number));
+    }
+
+    private static String name(Tree.Mapping client) {
+        return client.value("name") instanceof Tree.Scalar name ? String.valueOf(name.text()) : "";
+    }
+
+    /** The scenario with clients that are as quick as the time scales. */
+    static Draft drawn(
+            Draft frame, Setup calm, Subject subject, TimeScales scales, RandomStream random) {
+        int count = frame.size("clients");
+        if (subject.scope.keeps(Scope.Part.LOAD) || count != calm.clients().size() || count == 0) {
+            return frame;
+        }
+        long gapNanos = Math.max(
+                3 * scales.latencyNanos(),
+                scales.gapNanos() * random.pick(List.of(5, 15, 40)) / 10);
+        long retryNanos = Times.rounded(Math.max(
+                12 * scales.latencyNanos(),
+                subject.longestTimeoutNanos() * random.pick(List.of(1, 3, 10)) / 10));
+        String reads = random.pick(List.of("20%", "50%", "50%", "80%"));
+        boolean oneKey = random.chance(0.7)
+                && !calm.cluster().shards().divided()
+                && !calm.cluster().transactions();
+        List<Tree> clients = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Tree.Mapping client = client(frame, i + 1);
+            ClientPlan plan = calm.clients().get(i);
+            if (plan.workload() != null && !plan.hasSession()) {
+                // One that gives up soon piles operations up at a node that cannot commit them.
+                boolean impatient = i > 0 && random.chance(0.15);
+                long hastyNanos = Times.rounded(8 * scales.latencyNanos());
+                client = impatient
+                        ? paced(
+                                client,
+                                plan,
+                                Math.min(gapNanos, 2 * hastyNanos),
+                                hastyNanos * 9 / 10,
+                                hastyNanos)
+                        : paced(
+                                client,
+                                plan,
+                                gapNanos,
+                                retryNanos,
+                                Times.rounded(
+                                        retryNanos * (calm.cluster().nodes().size() + 2)));
+                client = withWorkload(client, plan, reads, oneKey);
+                client = routed(client, calm.cluster(), i, subject.stated && random.chance(0.4));
+            }
+            clients.add(client);
+        }
+        return frame.with("clients", TREES.of(clients));
+    }
+
+    /** A client that does not ask again stays so. */
+    private static Tree.Mapping paced(
+            Tree.Mapping client,
+            ClientPlan plan,
+            long gapNanos,
+            long retryNanos,
+            long timeoutNanos) {
+        double perSecond = (double) SimTime.SECOND / gapNanos;
+        return client.without("think")
+                .without("waits")
+                .without("backoff")
+                .with(TREES.entry(
+                        "rate",
+                        Digits.text(Math.max(0.01, perSecond), perSecond < 3 ? 2 : 0) + "/s"))
+                .with(TREES.entry(
+                        "retry", Quantities.durationText(Demands.retries(plan) ? retryNanos : timeoutNanos)))
+                .with(TREES.entry("timeout", Quantities.durationText(timeoutNanos)));
+    }
+
+    /** A client that only reads or only writes stays so. */
+    private static Tree.Mapping withWorkload(
+            Tree.Mapping client, ClientPlan plan, String reads, boolean oneKey) {
+        Settings given = plan.workloadSettings();
+        Tree.Mapping changed = client;
+        if (declares(plan, "reads", Setting.Kind.SHARE)
+                && given.share("reads") > 0
+                && given.share("reads") < 1) {
+            changed = withSetting(changed, plan, "reads", reads);
+        }
+        return oneKey && declares(plan, "keys", Setting.Kind.NUMBER) && given.number("keys") > 1
+                ? withSetting(changed, plan, "keys", "1")
+                : changed;
+    }
+
+    private static boolean declares(ClientPlan plan, String name, Setting.Kind kind) {
+        WorkloadKind workload = plan.workload();
+        return workload != null
+                && workload.settings().stream()
+                        .anyMatch(setting -> setting.name().equals(name) && setting.kind() == kind);
+    }
+
+    private static Tree.Mapping withSetting(
+            Tree.Mapping client, ClientPlan plan, String name, String value) {
+        String workload = Objects.requireNonNull(plan.workload()).name();
+        Tree.Mapping settings = client.value("workload") instanceof Tree.Mapping outer
+                        && outer.value(workload) instanceof Tree.Mapping inner
+                ? inner
+                : TREES.map();
+        return client.with(TREES.entry(
+                "workload", TREES.map(workload, settings.with(TREES.entry(name, value)))));
+    }
+
+    /** Where every node takes writes, clients would all ask the first one. */
+    private static Tree.Mapping routed(
+            Tree.Mapping client, Cluster cluster, int index, boolean roams) {
+        Tree.Mapping routed = roams && client.find("routing") == null
+                ? client.with(TREES.entry("routing", ReadPolicies.ROAMING.name()))
+                : client;
+        if (client.find("sees") != null
+                || cluster.shards().divided()
+                || !cluster.service(cluster.shards().all().get(0)).writesAnywhere()) {
+            return routed;
+        }
+        List<NodeId> nodes = new ArrayList<>(cluster.nodes());
+        Collections.rotate(nodes, -index);
+        return routed.with(TREES.entry("sees", nodes));
+    }
+
+    /** The scenario with clients that stop at a moment, and later read each of these objects at each node that they see. */
+    static Draft withFinalReads(
+            Draft frame, Setup calm, Collection<String> keys, long stopNanos, long readNanos) {
+        if (frame.size("clients") != calm.clients().size()
+                || !calm.clients().stream()
+                        .allMatch(plan ->
+                                declares(plan, Workload.UNTIL.name(), Setting.Kind.DURATION))) {
+            return frame;
+        }
+        List<Tree> clients = new ArrayList<>();
+        List<Tree> reads = new ArrayList<>();
+        Set<NodeId> asked = new TreeSet<>();
+        for (ClientPlan plan : calm.clients()) {
+            clients.add(withSetting(
+                    client(frame, clients.size() + 1),
+                    plan,
+                    Workload.UNTIL.name(),
+                    Quantities.durationText(stopNanos)));
+            for (NodeId node : plan.settings().sees()) {
+                if (asked.add(node)) {
+                    keys.forEach(key -> reads.add(TREES.map(
+                            "at",
+                            Quantities.durationText(readNanos),
+                            "client",
+                            plan.settings().id(),
+                            "read",
+                            key,
+                            "asks",
+                            node)));
+                }
+            }
+        }
+        return reads.isEmpty()
+                ? frame
+                : frame.with("clients", TREES.of(clients)).with("script", TREES.of(reads));
+    }
+}

@@ -1,0 +1,174 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
+import dev.anachron.base.Shards.Shard;
+import dev.anachron.check.invariant.Guard;
+import dev.anachron.engine.Observer;
+import dev.anachron.fault.Cue;
+import dev.anachron.history.Operation;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Timer;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Judges a run while it goes on, and ends it at its first violation or when the cluster has recovered. */
+final class Monitor implements Observer {
+
+    final Recovery recovery;
+
+    private final Subject subject;
+    private final Shards shards;
+    private final List<NodeId> nodes;
+    private final Map<String, Guard> guards = new LinkedHashMap<>();
+    private final ClusterState state;
+
+    /** Null when a finding is repeated. Then the run is as long as its scenario says. */
+    private final @Nullable Coverage coverage;
+
+    private final boolean byMessages;
+
+    /** The last moment that the scenario names. */
+    private final long plannedNanos;
+
+    private Guard.@Nullable Breach breach;
+    private boolean threw;
+    private long lastHash;
+
+    Monitor(
+            Subject subject,
+            Setup setup,
+            List<String> promises,
+            List<Command> demanded,
+            @Nullable Coverage coverage) {
+        this.subject = subject;
+        this.shards = setup.cluster().shards();
+        this.coverage = coverage;
+        this.nodes = setup.cluster().nodes();
+        this.recovery = new Recovery(setup, demanded, subject.quietNanos());
+        this.state = new ClusterState(nodes);
+        this.byMessages = !subject.calibration.vocabulary.cues().contains(Cue.APPEND);
+        this.plannedNanos = LongStream.concat(
+                        setup.faults().stream().mapToLong(PlannedFault::atNanos),
+                        setup.script().stream()
+                                .mapToLong(
+                                        step -> step.atNanos() + 2 * subject.longestTimeoutNanos()))
+                .reduce(
+                        setup.endsWithReads()
+                                ? setup.durationNanos()
+                                : subject.longestTimeoutNanos(),
+                        Math::max);
+        if (!Collections.disjoint(promises, Guard.PROMISES)) {
+            shards.all().forEach(shard -> guards.put(shard.name(), new Guard(promises)));
+        }
+    }
+
+    /** Whether it has guarded this promise, and seen a fact that concerns it. */
+    boolean hasTested(String promise) {
+        return guards.values().stream().anyMatch(guard -> guard.hasTested(promise));
+    }
+
+    Guard.@Nullable Breach breach() {
+        return breach;
+    }
+
+    @Override
+    public void noted(long atNanos, NodeId party, Fact fact) {
+        guard(party, new TraceEvent.Noted(atNanos, party, fact));
+        recovery.noted(atNanos, party, fact);
+        if (coverage != null) {
+            coverage.vocabulary.add(Cue.of(fact));
+            if (state.noted(party, fact)) {
+                cover(coverage, atNanos);
+            }
+        }
+    }
+
+    private void guard(NodeId party, TraceEvent.Insight event) {
+        Shard home = breach != null || guards.isEmpty()
+                ? null
+                : shards.divided() ? shards.home(party) : shards.all().get(0);
+        if (home != null) {
+            breach = Objects.requireNonNull(guards.get(home.name())).see(event);
+        }
+    }
+
+    private void cover(Coverage all, long atNanos) {
+        long hash = state.hash();
+        if (hash != lastHash) {
+            lastHash = hash;
+            all.reached(hash, atNanos);
+        }
+    }
+
+    @Override
+    public void received(long atNanos, NodeId receiver, Message message) {
+        if (coverage != null) {
+            coverage.vocabulary.add(message);
+            if (byMessages && state.received(receiver, message)) {
+                cover(coverage, atNanos);
+            }
+        }
+    }
+
+    @Override
+    public void processChanged(
+            long atNanos, NodeId party, TraceEvent.ProcessChanged.Change change) {
+        guard(party, new TraceEvent.ProcessChanged(atNanos, party, change));
+        recovery.processChanged(party, change);
+        if (coverage != null && change == TraceEvent.ProcessChanged.Change.RESTARTED) {
+            coverage.vocabulary.add(Cue.RESTART);
+        }
+    }
+
+    @Override
+    public void faultChanged(long atNanos, int fault, FaultType type, boolean lasts) {
+        threw |= type == FaultType.EXCEPTION;
+        recovery.faultChanged(atNanos, fault, lasts);
+    }
+
+    @Override
+    public void timerSet(NodeId party, Timer timer, long delayNanos) {
+        if (subject.calibration.isBackedOff(delayNanos) && nodes.contains(party)) {
+            recovery.backedOff(delayNanos);
+        }
+    }
+
+    @Override
+    public void invoked(long atNanos, NodeId client, Command command) {
+        recovery.invoked(client, command);
+    }
+
+    @Override
+    public void completed(Operation operation) {
+        recovery.completed(operation);
+    }
+
+    @Override
+    public boolean hasSeenEnough(long nowNanos) {
+        if (coverage != null) {
+            coverage.pulse.lazySet(coverage.pulse.get() + 1);
+        }
+        if (breach != null || threw) {
+            return true;
+        }
+        if (coverage == null || nowNanos <= plannedNanos) {
+            return false;
+        }
+        long quietNanos = recovery.quietForNanos(nowNanos);
+        return recovery.demandsAnything()
+                ? recovery.isOverdue(nowNanos) || (quietNanos >= 0 && recovery.hasServed())
+                : quietNanos >= 2 * subject.longestTimeoutNanos();
+    }
+}

@@ -1,0 +1,174 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.check.Checker;
+import dev.anachron.check.Checkers;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.convergence.Convergence;
+import dev.anachron.check.invariant.Guard;
+import dev.anachron.check.invariant.NoExceptions;
+import dev.anachron.check.lattice.CheckerRunner;
+import dev.anachron.engine.Observer;
+import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
+import dev.anachron.report.Limits;
+import dev.anachron.scenario.Setup;
+import dev.anachron.run.bounded.Assessment;
+import dev.anachron.run.bounded.BoundedRun;
+import dev.anachron.run.bounded.Promises;
+import dev.anachron.run.bounded.Recording;
+import dev.anachron.run.bounded.RunLimits;
+import dev.anachron.run.bounded.RunResult;
+import dev.anachron.spi.FailureMode;
+import dev.anachron.trace.Aftermath;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Storm;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs set-ups, and says what went wrong in them. Several threads may use it. */
+record Oracle(Subject subject) {
+
+    /** A usual run has a few thousand. */
+    private static final RunLimits USUAL = RunLimits.ofEvents(200_000);
+
+    /** For a busy cluster that does not serve, so that its stall is not excused by its events. */
+    private static final RunLimits EXTENDED = RunLimits.ofEvents(2_000_000);
+
+    private static final Verdict KEPT = Verdict.valid("It was watched during the run.");
+
+    /** The steps of a checker's search. A harder history is left undecided, since other runs use the time better. */
+    private static final long STEPS_AT_MOST = 50_000;
+
+    private static final Map<String, Checker> CHECKERS = Checkers.all().stream()
+            .collect(Collectors.toMap(
+                    Checker::name, one -> one.within(STEPS_AT_MOST), (one, same) -> one));
+
+    /**
+     * Runs a set-up until something goes wrong.
+     *
+     * @param coverage takes the states of a new run, which ends when the cluster has recovered; null for a run of full length
+     */
+    RunResult judge(Setup setup, long seed, @Nullable Coverage coverage) {
+        return judge(setup, seed, coverage, USUAL);
+    }
+
+    private RunResult judge(Setup setup, long seed, @Nullable Coverage coverage, RunLimits limits) {
+        List<String> promises = subject.demands.promises(setup);
+        Monitor monitor = new Monitor(
+                subject,
+                setup,
+                promises,
+                mustRecover(setup) && !setup.endsWithReads() ? subject.demanded() : List.of(),
+                coverage);
+        RunResult result = new BoundedRun(
+                        setup, seed, limits, run -> assessed(run, promises, monitor))
+                .run(Recording.observed(monitor));
+        boolean mayStall = result instanceof RunResult.OutOfBudget
+                && result.assessment() == null
+                && !monitor.recovery.hasServed();
+        return mayStall && limits.equals(USUAL) ? judge(setup, seed, coverage, EXTENDED) : result;
+    }
+
+    /** A removed node that does not know it is heard and hears nothing, as over a partial link (Raft dissertation, section
+     * 4.2.3). Nodes that stay away may be all that is left of the members. Clients with a script stop asking. A protocol for TCP need
+     * not recover from what TCP prevents. */
+    private static boolean mustRecover(Setup setup) {
+        long away = setup.faults().stream().filter(Recovery::isForGood).count();
+        boolean removes = setup.faults().stream()
+                .anyMatch(planned -> planned.fault().type() == FaultType.REMOVAL);
+        boolean disordered = setup.cluster().protocol().reliesOnOrder()
+                && Demands.failures(setup).contains(FailureMode.REORDERING);
+        return !disordered
+                && setup.script().isEmpty()
+                && away <= Demands.spareNodes(setup)
+                && (!removes || (away == 0 && Demands.liveness(setup).despitePartialLinks()));
+    }
+
+    private Assessment assessed(Run run, List<String> promises, Monitor monitor) {
+        Guard.Breach breach = monitor.breach();
+        Aftermath end = run.trace().aftermath();
+        if (end.storm() != null) {
+            return new Assessment(run, Map.of(), null, null);
+        } else if (breach != null) {
+            return new Assessment(run, Map.of(breach.promise(), breach.verdict()), null, null);
+        }
+        Dossier dossier = new Dossier(run.history(), run.trace());
+        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        if (subject.scope.judges(NoExceptions.NAME)) {
+            verdicts.put(NoExceptions.NAME, Checkers.NO_EXCEPTIONS.judge(dossier));
+        }
+        if (!end.exceptions().isEmpty()) {
+            verdicts.putIfAbsent(NoExceptions.NAME, Verdict.unknown("An exception ended the run."));
+            return new Assessment(run, verdicts, null, null);
+        }
+        promises.stream()
+                .filter(monitor::hasTested)
+                .forEach(promise -> verdicts.put(promise, KEPT));
+        verdicts.putAll(verdicts(promises, dossier, monitor));
+        if (subject.scope.promises().contains(Storm.PROMISE)) {
+            verdicts.put(Storm.PROMISE, KEPT);
+        }
+        if (monitor.recovery.hasServedAny()) {
+            verdicts.put(Scope.LIVENESS, KEPT);
+        }
+        return new Assessment(run, verdicts, monitor.recovery.stall(run.simulatedNanos()), null);
+    }
+
+    /** The verdicts that the monitor cannot give. Those that follow from linearizability are not searched for. */
+    private Map<String, Verdict> verdicts(List<String> promises, Dossier run, Monitor monitor) {
+        List<Checker> checkers = checkers(promises.stream()
+                .filter(promise -> !Guard.PROMISES.contains(promise))
+                .filter(promise ->
+                        !Demands.needsFinalReads(promise) || hasSettled(run, monitor.recovery))
+                .toList());
+        Map<String, Verdict> verdicts =
+                new LinkedHashMap<>(CheckerRunner.judge(checkers, run, List.of()));
+        Limits.of(subject.limits)
+                .forEach(limit -> verdicts.put(limit.measure().name(), limit.judge(run)));
+        return verdicts;
+    }
+
+    private static List<Checker> checkers(List<String> promises) {
+        return promises.stream()
+                .map(promise -> Objects.requireNonNull(CHECKERS.get(promise)))
+                .toList();
+    }
+
+    /** Whether all is healed, and the last reads come late enough. The checker allows a second, and long time-outs need more. */
+    private boolean hasSettled(Dossier run, Recovery recovery) {
+        long lastNanos = run.history().operations().stream()
+                .filter(one -> !one.isRead())
+                .mapToLong(Operation::invokedNanos)
+                .reduce(Math.max(0, run.history().circumstances().lastFaultNanos()), Math::max);
+        return recovery.isHealed()
+                && run.history()
+                        .reads()
+                        .allMatch(read -> read.invokedNanos() < lastNanos + Convergence.QUIET_NANOS
+                                || read.invokedNanos() >= lastNanos + subject.quietNanos());
+    }
+
+    /** All promises that a run breaks if it goes on after its first violation. */
+    List<String> broken(Setup setup, long seed) {
+        Promises all = run -> new Assessment(
+                run,
+                CheckerRunner.judge(
+                        checkers(subject.demands.promises(setup)),
+                        new Dossier(run.history(), run.trace()),
+                        List.of()),
+                null,
+                null);
+        return Stream.ofNullable(new BoundedRun(setup, seed, USUAL, all)
+                        .run(Recording.observed(new Observer() {}))
+                        .assessment())
+                .flatMap(ended -> ended.verdicts().entrySet().stream())
+                .filter(one -> one.getValue().status() == Verdict.Status.INVALID)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

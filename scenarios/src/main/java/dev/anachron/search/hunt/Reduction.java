@@ -1,0 +1,160 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.measure.BehindFor;
+import dev.anachron.engine.Simulation;
+import dev.anachron.engine.SimulationException;
+import dev.anachron.fault.Fault;
+import dev.anachron.load.Draft;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.section.ClusterReader;
+import dev.anachron.report.Limits;
+import dev.anachron.search.shrink.Shrink;
+import dev.anachron.search.shrink.Specimen;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.run.bounded.Symptom;
+import dev.anachron.store.TraceStores;
+import dev.anachron.trace.FaultType;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Makes a small scenario with a story out of a run in which something went wrong. */
+record Reduction(Subject subject, Symptom symptom, Draft draft) {
+
+    private static final int RUNS = 4_000;
+
+    /** These runs are ten times as long. */
+    private static final int STALL_RUNS = 1_000;
+
+    /** Only nodes that are very slow reach it. The result then depends on the machine. */
+    private static final long PATIENCE_NANOS = SimTime.seconds(120);
+
+    private static final String OUTAGE = "unavailable-for";
+    private static final String RECOVERY = "converged-after";
+
+    /** The scenario with a name, and with an expectation that shows the symptom. */
+    static Draft expecting(Draft draft, Symptom symptom, Subject subject) {
+        Draft named = draft.withText("name", Shrink.name(draft.text("name")));
+        return switch (symptom.kind()) {
+            case VIOLATION ->
+                named.withText(
+                        "expect." + symptom.subject(),
+                        subject.limits.stream()
+                                .filter(limit -> limit.subject().equals(symptom.subject()))
+                                .flatMap(limit -> Limits.exceeded(limit).stream())
+                                .findFirst()
+                                .orElse("violated"));
+            case EXCEPTION, STORM -> named.withText("expect." + symptom.promise(), "violated");
+            case STALL -> stalling(named, RECOVERY, subject);
+            case LAG -> stalling(named, BehindFor.NAME, subject);
+            case ABORT -> named;
+        };
+    }
+
+    private static Draft stalling(Draft draft, String measure, Subject subject) {
+        return draft.without("expect")
+                .withText("expect." + measure, "> " + Times.length(subject.quietNanos() / 2));
+    }
+
+    Draft smallest(int jobs, Shrink.Watcher watcher) {
+        if (symptom.kind() == Symptom.Kind.ABORT) {
+            return draft;
+        }
+        Setup first = draft.setup().orElseThrow();
+        // A run that is only too short or too small exceeds many bounds, too.
+        boolean needsFaults =
+                subject.limits.stream().anyMatch(limit -> limit.subject().equals(symptom.subject()))
+                        && !fails(withoutFaults(first), Long.parseLong(draft.text("seed")));
+        Shrink.Test test = (setup, seed) -> isFair(setup, first)
+                && fails(setup, seed)
+                && !(needsFaults && fails(withoutFaults(setup), seed));
+        return runnable(draft.rewritten(Shrink.of(
+                        draft,
+                        first,
+                        test,
+                        new Shrink.Budget(
+                                isOfLiveness() || symptom.kind() == Symptom.Kind.STORM
+                                        ? STALL_RUNS
+                                        : RUNS,
+                                PATIENCE_NANOS,
+                                jobs),
+                        watcher)
+                .yaml()));
+    }
+
+    /** The oracle stops at the symptom, so it misses an exception after it, which would end the whole run. */
+    private static Draft runnable(Draft smallest) {
+        try {
+            Simulation.of(smallest.setup().orElseThrow(), Long.parseLong(smallest.text("seed")))
+                    .withoutTrace()
+                    .run();
+            return smallest;
+        } catch (SimulationException | AssertionError | StackOverflowError e) {
+            return smallest.with("cluster." + ClusterReader.ON_EXCEPTION, "crash");
+        }
+    }
+
+    private boolean isOfLiveness() {
+        return symptom.kind() == Symptom.Kind.STALL || symptom.kind() == Symptom.Kind.LAG;
+    }
+
+    private boolean fails(Setup setup, long seed) {
+        Symptom other = new Oracle(subject).judge(setup, seed, null).symptom();
+        return other != null && other.isLike(symptom);
+    }
+
+    private static Setup withoutFaults(Setup setup) {
+        return setup.with(List.of());
+    }
+
+    /** A smaller scenario keeps the protocol's settings, gets no other kind of fault, and leaves no other node broken. */
+    private boolean isFair(Setup setup, Setup first) {
+        List<FaultType> kinds =
+                first.faults().stream().map(planned -> planned.fault().type()).toList();
+        List<Fault> forGood = first.faults().stream()
+                .filter(Recovery::isForGood)
+                .map(PlannedFault::fault)
+                .toList();
+        boolean stall = isOfLiveness();
+        return setup.cluster().settings().equals(first.cluster().settings())
+                && setup.network()
+                        .topology()
+                        .types()
+                        .equals(first.network().topology().types())
+                && setup.faults().stream()
+                        .allMatch(planned -> kinds.contains(planned.fault().type())
+                                && (!stall
+                                        || !Recovery.isForGood(planned)
+                                        || forGood.contains(planned.fault())));
+    }
+
+    Optional<Specimen> told(TraceStores stores) throws InvalidScenarioException {
+        return switch (symptom.kind()) {
+            case VIOLATION, EXCEPTION, STORM ->
+                Optional.of(Specimen.told(draft, symptom.promise(), stores));
+            case STALL -> Optional.of(stall(stores));
+            case LAG -> Optional.of(withReason(stores));
+            case ABORT -> Optional.empty();
+        };
+    }
+
+    /** An outage has a story. There is none if only reads or only changes fail. */
+    private Specimen stall(TraceStores stores) throws InvalidScenarioException {
+        Draft outage = stalling(draft, OUTAGE, subject);
+        if (!Specimen.of(outage, stores).judged().limits().isEmpty()) {
+            return Specimen.told(outage, OUTAGE, stores);
+        }
+        return withReason(stores);
+    }
+
+    private Specimen withReason(TraceStores stores) throws InvalidScenarioException {
+        Symptom own = new Oracle(subject)
+                .judge(draft.setup().orElseThrow(), Long.parseLong(draft.text("seed")), null)
+                .symptom();
+        return Specimen.of(
+                draft.withStory(Objects.requireNonNullElse(own, symptom).reason()), stores);
+    }
+}

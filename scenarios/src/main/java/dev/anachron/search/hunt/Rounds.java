@@ -1,0 +1,88 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.load.Draft;
+import dev.anachron.search.parallel.Tasks;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Runs the rounds of a hunt, on whichever machine. */
+final class Rounds implements Tasks<Round, Round.Result> {
+
+    private static final int PATIENCE_SECONDS = 15;
+
+    private final Draft written;
+    private final Subject subject;
+    private final Map<Long, Search> running = new ConcurrentHashMap<>();
+
+    private volatile Hunt.Watcher watcher = new Hunt.Watcher() {};
+    private volatile boolean over;
+
+    /** The rounds as data. */
+    private record Job(String yaml, Scope scope) implements Errand<Round, Round.Result> {
+        @Override
+        public Rounds open() {
+            OwnProtocols.checkAssertions();
+            Draft draft = Draft.of(yaml);
+            return new Rounds(draft, new Subject(draft, scope));
+        }
+    }
+
+    Rounds(Draft written, Subject subject) {
+        this.written = written;
+        this.subject = subject;
+    }
+
+    void watchedBy(Hunt.Watcher other) {
+        watcher = other;
+    }
+
+    /** Ends the rounds on this machine after their present runs. */
+    void end() {
+        over = true;
+    }
+
+    @Override
+    public Round.Result result(Round round) {
+        long begunNanos = System.nanoTime();
+        Search search = new Search(subject, round);
+        running.put(round.index(), search);
+        try {
+            return search.run(
+                    () -> !over
+                            && System.nanoTime() - begunNanos < round.nanos()
+                            && watcher.goesOn(),
+                    watcher::seen);
+        } finally {
+            running.remove(round.index());
+        }
+    }
+
+    @Override
+    public Round.Result givenUp(Round round) {
+        Search search = running.get(round.index());
+        return search == null
+                ? new Round.Result(new Tried(), List.of())
+                : search.hung("virtual time has stood still for " + PATIENCE_SECONDS
+                        + " s of real time; does a handler loop for ever?");
+    }
+
+    @Override
+    public boolean progresses(Round round) {
+        Search search = running.get(round.index());
+        return search == null || search.progresses();
+    }
+
+    @Override
+    public long patienceNanos() {
+        return SimTime.seconds(PATIENCE_SECONDS);
+    }
+
+    @Override
+    public Errand<Round, Round.Result> errand() {
+        return new Job(written.yaml(), subject.scope);
+    }
+}

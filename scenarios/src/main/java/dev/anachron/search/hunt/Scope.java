@@ -1,0 +1,61 @@
+package dev.anachron.search.hunt;
+
+import java.io.Serializable;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * How the user has narrowed or widened a hunt. An empty list leaves the choice to the hunt.
+ *
+ * @param faults the kinds of faults to use
+ * @param nodes the sizes of the cluster to try
+ * @param promises the only promises to judge, by the names of checkers, {@link #LIVENESS} or measures that the scenario limits
+ * @param kept the parts of the scenario that stay as they are written
+ * @param varied settings of the protocol that may change, each with its values; without values for all choices of a flag or a word
+ * @param all whether the hunt goes on after its first finding
+ */
+public record Scope(
+        List<Disruption> faults,
+        List<Integer> nodes,
+        List<String> promises,
+        List<Part> kept,
+        Map<String, List<String>> varied,
+        boolean all)
+        implements Serializable {
+
+    /** The promise that a healthy majority serves again after a quiet time. */
+    public static final String LIVENESS = "liveness";
+
+    /** A hunt that chooses everything itself. */
+    public static final Scope OPEN = of(List.of());
+
+    /** A part of a scenario that a hunt changes, unless it is kept. */
+    public enum Part {
+        NODES,
+        LATENCY,
+        LOAD
+    }
+
+    public Scope {
+        faults = List.copyOf(faults);
+        nodes = List.copyOf(nodes);
+        promises = List.copyOf(promises);
+        kept = List.copyOf(kept);
+        varied = Collections.unmodifiableSortedMap(new TreeMap<>(varied));
+    }
+
+    /** A hunt for these promises only. */
+    public static Scope of(List<String> promises) {
+        return new Scope(List.of(), List.of(), promises, List.of(), Map.of(), false);
+    }
+
+    boolean keeps(Part part) {
+        return kept.contains(part);
+    }
+
+    boolean judges(String promise) {
+        return promises.isEmpty() || promises.contains(promise);
+    }
+}

@@ -1,0 +1,72 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.check.invariant.Guard;
+import dev.anachron.load.Draft;
+import dev.anachron.run.bounded.Symptom;
+import dev.anachron.spi.FailureMode;
+
+import java.io.Serializable;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A run in which something went wrong.
+ *
+ * @param run its number in the hunt, from 1
+ * @param yaml its scenario, which ends with the symptom
+ * @param broken all promises that it breaks, also after its first violation; empty unless a hunt goes on after a finding
+ * @param suffered those of {@link #TELLING} that its faults cause
+ */
+public record Sighting(
+        long run, Symptom symptom, String yaml, List<String> broken, Set<FailureMode> suffered)
+        implements Serializable {
+
+    /** These reach code that late and lost messages do not, so they tell causes apart. */
+    private static final Set<FailureMode> TELLING =
+            Set.of(FailureMode.CRASH, FailureMode.RECONFIGURATION);
+
+    public Sighting {
+        broken = List.copyOf(broken);
+        suffered =
+                suffered.stream().filter(TELLING::contains).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The same run, as far as its smallest scenario needs these failures. */
+    public Sighting reducedTo(Draft smallest) {
+        return new Sighting(
+                run,
+                symptom,
+                yaml,
+                broken,
+                smallest.setup().map(Demands::failures).orElse(suffered));
+    }
+
+    /** Whether both may have one cause, and nothing tells them apart. An exception has its line for that. */
+    public boolean repeats(Sighting other) {
+        return sharesCauseWith(other)
+                && (symptom.kind() == Symptom.Kind.EXCEPTION
+                        || (suffered.equals(other.suffered)
+                                && damagesLogs() == other.damagesLogs()));
+    }
+
+    /** A wrong answer from sound logs has another cause than one from damaged logs. */
+    private boolean damagesLogs() {
+        return Guard.PROMISES.contains(symptom.subject());
+    }
+
+    /**
+     * Whether both may have one cause. Exceptions have if they have one line. A mistake that breaks one promise mostly goes
+     * on to break others, so runs have if they share a violation.
+     */
+    public boolean sharesCauseWith(Sighting other) {
+        boolean exceptions = symptom.kind() == Symptom.Kind.EXCEPTION
+                && other.symptom.kind() == Symptom.Kind.EXCEPTION;
+        return exceptions
+                ? symptom.isLike(other.symptom)
+                : (symptom.kind() == other.symptom.kind()
+                                && symptom.subject().equals(other.symptom.subject()))
+                        || !Collections.disjoint(broken, other.broken);
+    }
+}

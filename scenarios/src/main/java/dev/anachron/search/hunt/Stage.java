@@ -1,0 +1,85 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.base.RandomStream;
+import dev.anachron.load.Draft;
+import dev.anachron.load.section.Parties;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.FailureMode;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The part of an experiment that stays when its faults are varied.
+ *
+ * @param draft the scenario without faults
+ * @param calm the set-up from which it was made, with the same parties
+ * @param disruptions the kinds of faults that it must survive, each as often as it is to be drawn
+ * @param traitors the nodes that may lie
+ * @param finalReads whether it ends with reads at every node
+ */
+record Stage(
+        Draft draft,
+        Setup calm,
+        TimeScales scales,
+        List<Disruption> disruptions,
+        List<String> traitors,
+        boolean finalReads) {
+
+    static Stage draw(Subject subject, RandomStream random) {
+        Subject.Size size = random.chance(0.5) ? subject.sizes.get(0) : random.pick(subject.sizes);
+        Draft draft = size.draft();
+        for (Map.Entry<String, List<String>> setting : subject.varied.entrySet()) {
+            draft = draft.with(
+                    "cluster.settings." + setting.getKey(),
+                    FaultSampler.TREES.of(random.pick(setting.getValue())));
+        }
+        Setup calm = subject.varied.isEmpty() ? size.setup() : draft.setup().orElse(size.setup());
+        Demands.Row row = row(subject, calm, random);
+        TimeScales scales = TimeScales.draw(subject, random);
+        if (!subject.scope.keeps(Scope.Part.LATENCY)
+                && row.tolerated().contains(FailureMode.DELAY)) {
+            draft = draft.with(
+                    "network.latency", scales.latency(subject.timeoutsNanos.get(0), random));
+        }
+        // Kinds that the user names are equally important.
+        List<Disruption> disruptions = subject.disruptions.stream()
+                .filter(kind -> kind.isWithin(row.tolerated()))
+                .filter(kind -> kind != Disruption.BYZANTINE || row.traitors() > 0)
+                .filter(kind -> kind != Disruption.POWER_CUT
+                        || calm.cluster().work().flushEveryNanos() == 0
+                        || row.tolerated().contains(FailureMode.STORAGE_LOSS))
+                .flatMap(kind ->
+                        Collections.nCopies(
+                                subject.scope.faults().isEmpty() ? kind.weight : 1, kind)
+                                .stream())
+                .toList();
+        List<String> nodes = Parties.names(calm.cluster().nodes());
+        return new Stage(
+                Load.drawn(draft, calm, subject, scales, random),
+                calm,
+                scales,
+                disruptions,
+                (random.chance(0.5) ? nodes : random.shuffled(nodes)).subList(0, row.traitors()),
+                row.promises().stream().anyMatch(Demands::needsFinalReads));
+    }
+
+    /** The promises to aim at. With fewer kinds of faults more promises are judged, so such a row is preferred. */
+    private static Demands.Row row(Subject subject, Setup calm, RandomStream random) {
+        List<Demands.Row> rows = subject.demands.rows(calm);
+        if (rows.isEmpty()) {
+            return new Demands.Row(List.of(), EnumSet.copyOf(FailureMode.BENIGN), 0, true);
+        }
+        return Stream.of(random.pick(rows), random.pick(rows), random.pick(rows))
+                .min(Comparator.comparingInt(one -> one.tolerated().size()))
+                .orElseThrow();
+    }
+
+    List<String> nodes() {
+        return Parties.names(calm.cluster().nodes());
+    }
+}

@@ -1,0 +1,345 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.load.yaml.Quantities;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Checker;
+import dev.anachron.check.Checkers;
+import dev.anachron.check.invariant.NoExceptions;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.engine.Simulation;
+import dev.anachron.engine.SimulationException;
+import dev.anachron.fault.membership.Membership;
+import dev.anachron.fault.membership.Transfer;
+import dev.anachron.load.Draft;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.text.Nearest;
+import dev.anachron.load.SingleClients;
+import dev.anachron.load.section.ClusterReader;
+import dev.anachron.load.section.FinalReadsReader;
+import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.text.Place;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Trees;
+import dev.anachron.report.Limits;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.Cluster;
+import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.spi.Setting;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Storm;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The scenario that is hunted in, without its faults, and what a calm run of it has shown. It is immutable. */
+final class Subject {
+
+    /** The keys that a hunt replaces, and those that describe other runs. */
+    private static final List<String> REPLACED = List.of(
+            "faults",
+            "nemesis",
+            FinalReadsReader.KEY,
+            "script",
+            "expect",
+            "published",
+            "question",
+            "story",
+            "about",
+            "tags",
+            "parameters",
+            "base",
+            "written-for");
+
+    /** Few nodes show most mistakes, and an even number some more. */
+    private static final List<Integer> SIZES = List.of(3, 4, 5);
+
+    private static final int QUIET_TIMEOUTS = 30;
+
+    /** The scenario's own end, whose wait and time for the reads stay; null if it has no final reads. */
+    private final @Nullable Setup withFinalReads;
+
+    final Scope scope;
+    final Draft draft;
+    final Setup calm;
+    final Demands demands;
+    final Calibration calibration;
+
+    /** The promises about numbers. */
+    final List<Expectation> limits;
+
+    /** The time-outs of the nodes, the longest last. */
+    final List<Long> timeoutsNanos;
+
+    /** The calm set-up for each size of the cluster that is tried. */
+    final List<Size> sizes;
+
+    /** The values of the settings that may change. */
+    final Map<String, List<String>> varied;
+
+    final List<Disruption> disruptions;
+
+    /** Whether the protocol itself states all promises that are judged. Otherwise they may rely on more of the scenario. */
+    final boolean stated;
+
+    /** The scenario with some number of nodes. */
+    record Size(Draft draft, Setup setup) {}
+
+    /**
+     * Prepares a hunt.
+     *
+     * @param written a variant as a scenario of its own
+     * @throws UnhuntableException if the scope does not fit it
+     */
+    Subject(Draft written, Scope scope) {
+        this.scope = scope;
+        List<Expectation> expected = expectations(written);
+        Setup whole = read(written);
+        this.withFinalReads = whole.endsWithReads() ? whole : null;
+        Draft bare = SingleClients.of(written, whole);
+        for (String key : REPLACED) {
+            bare = bare.without(key);
+        }
+        this.draft =
+                Load.prepared(bare.with("cluster." + ClusterReader.ON_EXCEPTION, "crash"), scope);
+        this.calm = read(draft);
+        this.calibration = Calibration.of(calm);
+        this.timeoutsNanos =
+                calibration.timeoutsNanos(calm.cluster(), draft.keys("cluster.settings"));
+        this.limits =
+                limits(expected, written.at("faults") == null && written.at("nemesis") == null);
+        this.demands = new Demands(scope, checkers(expected), calibration.commands());
+        this.stated = limits.isEmpty() && demands.rows(calm).stream().allMatch(Demands.Row::stated);
+        this.sizes = sizes();
+        this.varied = varied();
+        this.disruptions = scope.faults().isEmpty() ? disruptions() : scope.faults();
+    }
+
+    private static List<Expectation> expectations(Draft written) {
+        try {
+            return written.content(ScenarioReader.SEED).expectations();
+        } catch (InvalidScenarioException e) {
+            throw new IllegalStateException("what was read cannot be read again", e);
+        }
+    }
+
+    private static Setup read(Draft draft) {
+        try {
+            return Objects.requireNonNull(draft.content(ScenarioReader.SEED).setup());
+        } catch (InvalidScenarioException e) {
+            throw new UnhuntableException("the scenario cannot be changed like that: "
+                    + e.problems().get(0).text());
+        }
+    }
+
+    /** A promise that the scenario expects to break is hunted for, too. */
+    private List<String> checkers(List<Expectation> expected) {
+        List<String> known = Checkers.all().stream()
+                .map(Checker::name)
+                .filter(name -> !name.equals(NoExceptions.NAME))
+                .toList();
+        List<String> limited = limits.stream().map(Expectation::subject).toList();
+        List<String> possible = Stream.of(
+                        known, limited, List.of(NoExceptions.NAME, Storm.PROMISE, Scope.LIVENESS))
+                .flatMap(List::stream)
+                .toList();
+        for (String promise : scope.promises()) {
+            if (!possible.contains(promise)) {
+                throw new UnhuntableException(
+                        "'" + promise + "' is no promise, and no number that 'expect' limits"
+                                + Nearest.expectation(promise, possible));
+            }
+        }
+        return Stream.concat(scope.promises().stream(), expected.stream().map(Expectation::subject))
+                .filter(known::contains)
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Faults exceed almost any bound on times and shares, and in a scenario with faults of its own numbers describe those. So
+     * only "none at all" counts without a request.
+     */
+    private List<Expectation> limits(List<Expectation> expected, boolean withoutFaults) {
+        return expected.stream()
+                .filter(one -> Limits.exceeded(one).isPresent())
+                .filter(one -> scope.promises().isEmpty()
+                        ? withoutFaults
+                                && one.demand() instanceof Expectation.Compares bound
+                                && bound.bound() == 0
+                        : scope.promises().contains(one.subject()))
+                .toList();
+    }
+
+    /** The experiment with the scenario's final reads after a healing at this moment; empty if the scenario has none. */
+    Optional<Draft> withFinalReads(Draft experiment, long healNanos) {
+        return Optional.ofNullable(withFinalReads)
+                .map(setup -> experiment
+                        .with(
+                                "duration",
+                                Quantities.durationText(healNanos
+                                        + setup.durationNanos()
+                                        - setup.finalReads().healNanos()))
+                        .with(
+                                FinalReadsReader.KEY,
+                                FaultSampler.TREES.map(
+                                        "heal",
+                                        Quantities.durationText(healNanos),
+                                        "wait",
+                                        Quantities.durationText(setup.finalReads().waitNanos()))));
+    }
+
+    long longestTimeoutNanos() {
+        return timeoutsNanos.get(timeoutsNanos.size() - 1);
+    }
+
+    /** The time after the last fault in which the cluster must serve again. */
+    long quietNanos() {
+        return Times.rounded(QUIET_TIMEOUTS * longestTimeoutNanos());
+    }
+
+    /** The commands whose kinds must be served again. Clients with sessions may wait by design, as a second candidate does. */
+    List<Command> demanded() {
+        if (!scope.judges(Scope.LIVENESS)) {
+            return List.of();
+        }
+        return calm.clients().stream().anyMatch(Setup.ClientPlan::hasSession)
+                ? calibration.servedLate()
+                : calibration.commands();
+    }
+
+    // Sizes
+
+    private List<Size> sizes() {
+        if (!scope.nodes().isEmpty() && scope.keeps(Scope.Part.NODES)) {
+            throw new UnhuntableException(
+                    "--nodes changes the size of the cluster, and --keep nodes leaves it; expected one of them");
+        } else if (!scope.nodes().isEmpty()) {
+            return scope.nodes().stream()
+                    .distinct()
+                    .sorted()
+                    .map(this::resized)
+                    .map(one -> new Size(one, read(one)))
+                    .toList();
+        }
+        int written = calm.cluster().nodes().size();
+        List<Size> sizes = new ArrayList<>();
+        for (int nodes : mayResize() ? SIZES : List.<Integer>of()) {
+            Draft other = resized(nodes);
+            other.setup()
+                    .filter(this::promisesAsMuch)
+                    .ifPresent(setup -> sizes.add(new Size(other, setup)));
+        }
+        if (sizes.isEmpty() || (!SIZES.contains(written) && written <= 7)) {
+            sizes.add(new Size(draft, calm));
+        }
+        return sizes;
+    }
+
+    private Draft resized(int nodes) {
+        return draft.with("cluster.nodes", new Trees(Place.option("--nodes " + nodes)).of(nodes));
+    }
+
+    /** Names, shards, regions and settings that count nodes tie a scenario to its size. So do having only a pair, and a
+     * promise that the protocol does not make in general. */
+    private boolean mayResize() {
+        Cluster cluster = calm.cluster();
+        boolean counts = cluster.protocol().settings().stream()
+                .filter(setting -> draft.at("cluster.settings." + setting.name()) != null)
+                .anyMatch(setting -> setting.kind() == Setting.Kind.NODES
+                        || setting.kind() == Setting.Kind.PEERS
+                        || (setting.kind() == Setting.Kind.NUMBER && !stated));
+        return !scope.keeps(Scope.Part.NODES)
+                && !counts
+                && (stated || cluster.protocol().promises().isEmpty())
+                && cluster.nodes().size() > 2
+                && !cluster.shards().divided()
+                && draft.at("cluster.nodes") instanceof Tree.Scalar
+                && draft.at("network.regions") == null;
+    }
+
+    private boolean promisesAsMuch(Setup other) {
+        return demands.promises(other).equals(demands.promises(calm))
+                && Demands.liveness(other).spareNodes()
+                        >= Math.min(1, Demands.liveness(calm).spareNodes());
+    }
+
+    // Settings and faults
+
+    private Map<String, List<String>> varied() {
+        List<Setting> settings = calm.cluster().protocol().settings();
+        SortedMap<String, List<String>> values = new TreeMap<>();
+        scope.varied().forEach((name, given) -> {
+            Setting setting = settings.stream()
+                    .filter(one -> one.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new UnhuntableException("'" + name
+                            + "' is no setting of the protocol"
+                            + Nearest.expectation(
+                                    name, settings.stream().map(Setting::name).toList())));
+            List<String> choices = !given.isEmpty()
+                    ? given
+                    : setting.kind() == Setting.Kind.FLAG
+                            ? List.of("false", "true")
+                            : setting.choices();
+            if (choices.isEmpty()) {
+                throw new UnhuntableException("the setting '" + name
+                        + "' has no list of choices; expected its values, as in --vary " + name
+                        + "=A,B");
+            }
+            choices.forEach(choice ->
+                    read(draft.with("cluster.settings." + name, FaultSampler.TREES.of(choice))));
+            values.put(name, choices);
+        });
+        return values;
+    }
+
+    /** Instructions of an operator are used only if a node heeds them in a calm run. */
+    private List<Disruption> disruptions() {
+        long atNanos = 4 * longestTimeoutNanos();
+        List<PlannedFault> instructions = new ArrayList<>();
+        for (NodeId node : calm.cluster().nodes().stream().limit(2).toList()) {
+            instructions.add(
+                    new PlannedFault(atNanos, SimTime.NEVER, new Transfer(List.of(node.name()))));
+            instructions.add(new PlannedFault(
+                    atNanos, SimTime.NEVER, new Membership(List.of(), List.of(node.name()))));
+        }
+        Set<FaultType> heeded = EnumSet.noneOf(FaultType.class);
+        try {
+            Simulation.of(
+                            new Setup(
+                                    atNanos,
+                                    calm.cluster(),
+                                    calm.network(),
+                                    List.of(),
+                                    List.of(),
+                                    instructions),
+                            1)
+                    .withoutTrace()
+                    .run()
+                    .faults()
+                    .stream()
+                    .filter(FaultReport::hadEffect)
+                    .forEach(fault -> heeded.add(fault.type()));
+        } catch (SimulationException e) {
+            // The hunt will report it, with the smallest scenario.
+        }
+        return Stream.of(Disruption.values())
+                .filter(kind -> kind != Disruption.TRANSFER || heeded.contains(FaultType.TRANSFER))
+                .filter(kind -> kind != Disruption.MEMBERSHIP || heeded.contains(FaultType.REMOVAL))
+                .filter(kind ->
+                        kind != Disruption.DISK || calm.cluster().protocol().usesDisks())
+                .toList();
+    }
+}

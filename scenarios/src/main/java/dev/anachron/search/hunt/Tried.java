@@ -1,0 +1,135 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
+import dev.anachron.report.Doubt;
+import dev.anachron.scenario.Setup;
+import dev.anachron.run.bounded.Assessment;
+import dev.anachron.run.bounded.RunResult;
+
+import java.io.Serializable;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** What some runs have tried and covered. */
+public final class Tried implements Serializable {
+
+    private static final long serialVersionUID = 1L;
+
+    private long runs;
+    private long undecided;
+    /** The runs that could have shown a failure. */
+    private long tests;
+
+    private long events;
+    private long operations;
+    private final TreeSet<Integer> sizes = new TreeSet<>();
+    private final TreeMap<String, Long> faults = new TreeMap<>();
+    private final TreeMap<String, Long> tested = new TreeMap<>();
+    private final HashSet<Long> states = new HashSet<>();
+
+    /** Counts an experiment that the scenario could not take. */
+    void addInvalid() {
+        runs++;
+        undecided++;
+    }
+
+    void add(Experiment experiment, RunResult result) {
+        runs++;
+        undecided += result instanceof RunResult.OutOfBudget ? 1 : 0;
+        Setup.Cluster cluster = experiment.stage().calm().cluster();
+        sizes.add(cluster.nodes().size() - cluster.shards().routers().size());
+        Assessment ended = result.assessment();
+        if (ended != null) {
+            Run run = ended.run();
+            List<String> promises = ended.tested();
+            promises.forEach(promise -> tested.merge(promise, 1L, Long::sum));
+            tests += !promises.isEmpty() && hasWorked(run) ? 1 : 0;
+            events += run.events();
+            operations += run.history().operations().size();
+            for (Run.FaultReport fault : run.faults()) {
+                if (fault.hadEffect() && fault.planned() < experiment.faults().size()) {
+                    faults.merge(
+                            experiment.faults().get(fault.planned()).kind().text(), 1L, Long::sum);
+                }
+            }
+        }
+    }
+
+    /** Nodes that do nothing break few promises. */
+    private static boolean hasWorked(Run run) {
+        List<Operation> operations = run.history().operations();
+        return operations.isEmpty()
+                ? run.messages().sent() > 0
+                : operations.stream().anyMatch(Operation::ok);
+    }
+
+    /** Why these runs prove too little, if the user named these promises. */
+    List<Doubt> doubts(List<String> named) {
+        return Stream.concat(
+                        Doubt.of(runs, undecided, faults.isEmpty() ? 0 : tests).stream(),
+                        named.stream()
+                                .filter(promise -> !tested.containsKey(promise))
+                                .map(Doubt.Untested::new))
+                .toList();
+    }
+
+    void reached(Set<Long> some) {
+        states.addAll(some);
+    }
+
+    void add(Tried round) {
+        runs += round.runs;
+        undecided += round.undecided;
+        tests += round.tests;
+        events += round.events;
+        operations += round.operations;
+        sizes.addAll(round.sizes);
+        round.faults.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+        round.tested.forEach((promise, count) -> tested.merge(promise, count, Long::sum));
+        states.addAll(round.states);
+    }
+
+    public long runs() {
+        return runs;
+    }
+
+    /** The runs that were too long, too hard for a checker, or ended by an exception that is not judged. */
+    public long undecided() {
+        return undecided;
+    }
+
+    public long events() {
+        return events;
+    }
+
+    public long operations() {
+        return operations;
+    }
+
+    /** The numbers of nodes. */
+    public Set<Integer> sizes() {
+        return Collections.unmodifiableSet(sizes);
+    }
+
+    /** By kind, the faults that had an effect. */
+    public SortedMap<String, Long> faults() {
+        return Collections.unmodifiableSortedMap(faults);
+    }
+
+    /** By promise, the runs that could have broken it. */
+    public SortedMap<String, Long> tested() {
+        return Collections.unmodifiableSortedMap(tested);
+    }
+
+    /** The number of different states of the cluster. */
+    public int states() {
+        return states.size();
+    }
+}

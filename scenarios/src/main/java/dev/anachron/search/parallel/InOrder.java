@@ -1,0 +1,165 @@
+package dev.anachron.search.parallel;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes numbered tasks on several threads, and passes their results on in the order of the
+ * numbers. Only a few tasks may be ahead of the slowest one, so memory does not grow with their
+ * number. A task that takes too long is given up, with its thread.
+ *
+ * @param <R> the result of a task
+ */
+public final class InOrder<R> {
+    /** The number of tasks by which a thread may be ahead. */
+    private static final int AHEAD = 8;
+
+    private static final long PATIENCE_MILLIS = 200;
+
+    private final Work<R> work;
+    private final int jobs;
+    private final SortedMap<Long, R> ready = new TreeMap<>();
+    private final SortedMap<Long, Long> begunNanos = new TreeMap<>();
+    private long next;
+    private long handedOn;
+    private long end;
+    private @Nullable Throwable failure;
+
+    /** The tasks. */
+    public interface Work<R> {
+        /** Executes a task. */
+        R result(long task);
+
+        /** The result for a task that was given up. */
+        R givenUp(long task);
+
+        /** The real time that a task may take. */
+        long patienceNanos();
+
+        /** Whether a task has made progress since this was last asked. Then it gets that time again. */
+        default boolean progresses(long task) {
+            return false;
+        }
+    }
+
+    /** Receives the results in order. */
+    @FunctionalInterface
+    public interface Sink<R> {
+        /** Receives a result; returns whether to continue. */
+        boolean take(long task, R result);
+    }
+
+    public InOrder(int jobs, Work<R> work) {
+        this.jobs = jobs;
+        this.work = work;
+    }
+
+    /**
+     * Executes the tasks from one number to before another one, or until the sink needs no more.
+     */
+    public void run(long from, long until, Sink<R> sink) throws InterruptedException {
+        synchronized (this) {
+            next = from;
+            handedOn = from;
+            end = until;
+        }
+        for (int i = 0; i < jobs; i++) {
+            startWorker();
+        }
+        boolean more = true;
+        for (long task = from; task < until && more; task++) {
+            more = sink.take(task, await(task));
+        }
+        synchronized (this) {
+            end = 0;
+            notifyAll();
+        }
+    }
+
+    /** The finished results that were not passed on yet, in order. */
+    public synchronized List<R> beyond() {
+        return new ArrayList<>(ready.values());
+    }
+
+    private void startWorker() {
+        Thread worker = new Thread(() -> labour(), "sweep");
+        worker.setDaemon(true);
+        worker.start();
+    }
+
+    private void labour() {
+        try {
+            for (long task = claim(); task >= 0; task = claim()) {
+                if (!settle(task, work.result(task))) {
+                    return; // it was given up, and another thread has replaced it
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException | Error e) {
+            synchronized (this) {
+                failure = e;
+                notifyAll();
+            }
+        }
+    }
+
+    private synchronized long claim() throws InterruptedException {
+        while (next < end && next >= handedOn + (long) AHEAD * jobs) {
+            wait();
+        }
+        if (next >= end) {
+            return -1;
+        }
+        begunNanos.put(next, System.nanoTime());
+        return next++;
+    }
+
+    private synchronized boolean settle(long task, R result) {
+        if (begunNanos.remove(task) == null) {
+            return false;
+        }
+        ready.put(task, result);
+        notifyAll();
+        return true;
+    }
+
+    private synchronized R await(long task) throws InterruptedException {
+        while (!ready.containsKey(task)) {
+            if (failure != null) {
+                throw new IllegalStateException("a worker died", failure);
+            }
+            wait(PATIENCE_MILLIS);
+            giveUp();
+        }
+        R result = ready.remove(task);
+        handedOn = task + 1;
+        notifyAll();
+        return Objects.requireNonNull(result);
+    }
+
+    /**
+     * Gives up tasks that take too long. Simulations end themselves before that, so this limit is a
+     * little higher.
+     */
+    private void giveUp() {
+        long latest = System.nanoTime() - work.patienceNanos();
+        List<Long> late = begunNanos.entrySet().stream()
+                .filter(begun -> begun.getValue() - latest < 0)
+                .map(Map.Entry::getKey)
+                .toList();
+        for (long task : late) {
+            if (work.progresses(task)) {
+                begunNanos.put(task, System.nanoTime());
+            } else {
+                settle(task, work.givenUp(task));
+                startWorker();
+            }
+        }
+    }
+}

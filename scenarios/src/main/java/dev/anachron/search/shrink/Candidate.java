@@ -1,0 +1,245 @@
+package dev.anachron.search.shrink;
+import dev.anachron.run.blame.ForcedDeliveries;
+
+import dev.anachron.load.yaml.Quantities;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.LogRequest;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.Draft;
+import dev.anachron.load.section.FinalReadsReader;
+import dev.anachron.run.blame.ForcedDeliveries.Place;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.scenario.Setup.ScriptStep;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * A scenario that may be smaller than another one.
+ *
+ * @param frame all parts except its script
+ * @param steps its script
+ * @param through the messages that its only fault spares
+ */
+record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) {
+    private static final List<String> SCRIPTED = List.of(
+            "read",
+            "write",
+            "add",
+            "cas",
+            "put-if-absent",
+            "delete",
+            "insert",
+            "remove",
+            "acquire",
+            "release",
+            "generate",
+            "send",
+            "poll",
+            "commit-offsets",
+            "list-offsets",
+            "transaction");
+
+    private static final String EXCEPT = "faults.1.loss.except";
+
+    Candidate {
+        steps = List.copyOf(steps);
+    }
+
+    /** A candidate whose faults spare no message. */
+    Candidate(Draft frame, List<ScriptStep> steps) {
+        this(frame, steps, Collections.emptySortedSet());
+    }
+
+    Candidate with(UnaryOperator<Draft> change) {
+        return new Candidate(change.apply(frame), steps, through);
+    }
+
+    Candidate with(List<ScriptStep> others) {
+        return new Candidate(frame, others, through);
+    }
+
+    Candidate sparing(Collection<Place> messages) {
+        return new Candidate(frame, steps, new TreeSet<>(messages));
+    }
+
+    long seed() {
+        return Long.parseLong(frame.text("seed"));
+    }
+
+    /** The set-up; empty if the scenario is invalid. */
+    Optional<Setup> setup() {
+        return frame.setup().map(setup -> {
+            List<PlannedFault> faults = new ArrayList<>(setup.faults());
+            if (spares()) {
+                faults.add(new PlannedFault(0, SimTime.NEVER, ForcedDeliveries.all(through)));
+            }
+            return new Setup(
+                    setup.durationNanos(),
+                    setup.cluster(),
+                    setup.network(),
+                    setup.clients(),
+                    steps.stream()
+                            .filter(step -> step.atNanos() <= setup.durationNanos()
+                                    && step.atNanos() < setup.finalReads().healNanos())
+                            .filter(step -> setup.clients().stream()
+                                    .anyMatch(c -> c.settings().id().equals(step.client())))
+                            .toList(),
+                    faults,
+                    setup.finalReads());
+        });
+    }
+
+    /** The scenario with its script, as YAML. */
+    String yaml() {
+        String script = steps.stream()
+                .map(Candidate::text)
+                .collect(Collectors.joining(",\n", "[\n", "\n]"));
+        Draft scripted = steps.isEmpty() ? frame : frame.with("script", script);
+        return (spares() ? scripted.with(EXCEPT, numbers()) : scripted).yaml();
+    }
+
+    private boolean spares() {
+        return !through.isEmpty() && frame.size("faults") == 1;
+    }
+
+    /** The numbers of the spared messages in the candidate's own run. */
+    private String numbers() {
+        ForcedDeliveries.Counter counter = new ForcedDeliveries.Counter();
+        return Simulation.run(setup().orElseThrow(), seed())
+                .trace()
+                .of(Sent.class)
+                .filter(sent -> ForcedDeliveries.Counter.counts(sent)
+                        && through.contains(counter.next(sent)))
+                .map(sent -> Long.toString(sent.id()))
+                .collect(Collectors.joining(", ", "[", "]"));
+    }
+
+    /** Whether a script can contain the command. */
+    static boolean scripted(Command command) {
+        return SCRIPTED.contains(command.function());
+    }
+
+    private static String text(ScriptStep step) {
+        String level =
+                step.level() == null ? "" : ", consistency: " + step.level().text();
+        return "{ at: " + Quantities.durationText(step.atNanos()) + ", client: " + step.client() + ", "
+                + function(step.command()) + ": " + argument(step.command()) + level
+                + (step.asks() == null ? "" : ", asks: " + step.asks()) + " }";
+    }
+
+    private static String function(Command command) {
+        boolean locked = command instanceof Command.Write write && write.fenced();
+        return locked ? "locked-write" : command.function();
+    }
+
+    private static String argument(Command command) {
+        if (command instanceof Command.Transaction
+                || (command instanceof LogRequest && !(command instanceof LogRequest.Send))) {
+            return command.argument();
+        }
+        if (command.argument().isEmpty() || command.locks()) {
+            return command.key();
+        }
+        String argument = command instanceof Command.CompareAndSet cas
+                ? "[" + cas.expected().text() + ", " + cas.value().text() + "]"
+                : command.argument();
+        return "{ " + command.key() + ": " + argument + " }";
+    }
+
+    /** The candidate with the default names of nodes: n1, n2, and so on. */
+    Candidate renumbered(List<NodeId> nodes) {
+        String yaml = frame.yaml();
+        for (int i = 0; i < nodes.size() && through.isEmpty(); i++) {
+            String name = nodes.get(i).name();
+            yaml = name.matches("n\\d+")
+                    ? yaml.replaceAll("\\b" + name + "\\b", "n" + (i + 1))
+                    : yaml;
+        }
+        return new Candidate(frame.rewritten(yaml), steps, through);
+    }
+
+    /** The scenario with the default values of settings that count nodes, such as quorums. */
+    static Draft withoutCounts(Draft frame) {
+        Draft plain = frame;
+        for (String key : frame.keys("cluster.settings")) {
+            String path = "cluster.settings." + key;
+            boolean counts = frame.text(path).matches("\\d+") && !key.equals("log-messages");
+            plain = counts ? plain.without(path) : plain;
+        }
+        return plain;
+    }
+
+    // Time
+
+    /**
+     * The times of all events in the scenario, including its end, in order and without repetition.
+     */
+    List<Long> moments(Setup setup) {
+        List<Long> moments = new ArrayList<>();
+        steps.forEach(step -> moments.add(step.atNanos()));
+        for (int i = 1; i <= frame.size("faults"); i++) {
+            var fault = setup.faults().get(i - 1);
+            moments.add(fault.atNanos());
+            if (fault.when() == null && !frame.text("faults." + i + ".for").isEmpty()) {
+                moments.add(fault.atNanos() + fault.forNanos());
+            }
+        }
+        moments.add(endNanos(setup));
+        return moments.stream()
+                .filter(at -> at <= setup.finalReads().healNanos())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The end of what can be shortened. The wait for final reads cannot, since any store is stale without it. */
+    static long endNanos(Setup setup) {
+        return Math.min(setup.durationNanos(), setup.finalReads().healNanos());
+    }
+
+    /** The frame with another such end. */
+    static Draft ending(Draft frame, Setup setup, long nanos) {
+        Draft ended = frame.with(
+                "duration", Quantities.durationText(nanos + setup.durationNanos() - endNanos(setup)));
+        return setup.endsWithReads()
+                ? ended.with(FinalReadsReader.KEY + ".heal", Quantities.durationText(nanos))
+                : ended;
+    }
+
+    /** The candidate with other times. */
+    Candidate moved(Setup setup, LongUnaryOperator to) {
+        Draft moved = ending(frame, setup, to.applyAsLong(endNanos(setup)));
+        for (int i = 1; i <= frame.size("faults"); i++) {
+            var fault = setup.faults().get(i - 1);
+            long at = to.applyAsLong(fault.atNanos());
+            if (fault.when() == null || at > 0) {
+                moved = moved.withText("faults." + i + ".at", Quantities.durationText(at));
+            }
+            String lasting = "faults." + i + ".for";
+            if (fault.when() == null && !frame.text(lasting).isEmpty()) {
+                long end = to.applyAsLong(fault.atNanos() + fault.forNanos());
+                moved = moved.with(lasting, Quantities.durationText(end - at));
+            }
+        }
+        return new Candidate(
+                moved,
+                steps.stream()
+                        .map(step -> step.at(to.applyAsLong(step.atNanos())))
+                        .toList(),
+                through);
+    }
+}

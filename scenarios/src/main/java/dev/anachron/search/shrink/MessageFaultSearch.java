@@ -1,0 +1,118 @@
+package dev.anachron.search.shrink;
+
+import dev.anachron.load.yaml.Quantities;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.Draft;
+import dev.anachron.scenario.Setup;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+
+/**
+ * Searches for a single kind of message whose loss or delay is enough. A violation that took many
+ * nodes, slow links or several faults may also happen with three nodes if one kind of message is
+ * slow or lost.
+ */
+final class MessageFaultSearch {
+    private static final int FEW_NODES = 3;
+    /** The number of seeds that are tried for each type of message. */
+    private static final int SEEDS = 3;
+
+    private static final int SOONER_SEEDS = 200;
+
+    private final Trying trying;
+
+    MessageFaultSearch(Trying trying) {
+        this.trying = trying;
+    }
+
+    /** Replaces all faults and slow links by trouble for one type of message, for this long. */
+    void ofOneKind(String duration) {
+        Candidate whole = trying.smallest();
+        Setup setup = whole.setup().orElseThrow();
+        if (setup.cluster().nodes().size() <= FEW_NODES && whole.frame().size("faults") <= 1) {
+            return;
+        }
+        List<Candidate> calm = calm(whole, setup, duration);
+        List<Candidate> troubled = new ArrayList<>();
+        SortedSet<String> types = types(setup, whole.seed());
+        for (int seed = 0; seed <= SEEDS; seed++) {
+            String other = Long.toString(seed == 0 ? whole.seed() : seed);
+            for (String type : types) {
+                for (Candidate few : calm) {
+                    Candidate seeded = few.with(frame -> frame.with("seed", other));
+                    troubled.add(seeded.with(
+                            frame -> frame.with("network.types", "{ " + type + ": 50ms }")));
+                    troubled.add(seeded.with(frame -> frame.with(
+                            "faults", "[{ at: 0ms, loss: { share: 85%, type: " + type + " } }]")));
+                }
+            }
+        }
+        trying.first(troubled);
+    }
+
+    /** Tries other seeds, with which a random loss may cause the violation earlier. */
+    void sooner() {
+        boolean sooner = true;
+        while (sooner && Schedule.isDrawn(trying.smallest())) {
+            Candidate whole = trying.smallest();
+            long nanos = whole.setup().orElseThrow().durationNanos() / 2;
+            String half = Quantities.durationText(nanos - nanos % SimTime.MILLI);
+            sooner = trying.first(LongStream.rangeClosed(1, SOONER_SEEDS)
+                            .mapToObj(seed -> whole.with(frame ->
+                                    frame.with("duration", half).with("seed", Long.toString(seed))))
+                            .toList())
+                    >= 0;
+        }
+    }
+
+    /**
+     * The scenario with few nodes and without faults, with its own quorums and with the default
+     * ones.
+     */
+    private static List<Candidate> calm(Candidate whole, Setup setup, String duration) {
+        Draft frame = whole.frame()
+                .with("duration", duration)
+                .without("faults")
+                .without("cluster.clocks");
+        for (String key : frame.keys("network")) {
+            frame = key.equals("latency") ? frame : frame.without("network." + key);
+        }
+        for (String node : dispensable(setup)) {
+            frame = frame.withoutParty(node);
+        }
+        Candidate calm = new Candidate(frame, whole.steps());
+        Candidate usual = calm.with(Candidate::withoutCounts);
+        return usual.frame().yaml().equals(frame.yaml()) ? List.of(calm) : List.of(calm, usual);
+    }
+
+    /** All nodes except a few. Those that a client uses are preferred. */
+    private static List<String> dispensable(Setup setup) {
+        List<NodeId> nodes = setup.cluster().nodes();
+        Comparator<NodeId> seen = Comparator.comparing(node -> setup.clients().stream()
+                .noneMatch(client -> client.settings().sees().get(0).equals(node)));
+        return nodes.stream().sorted(seen).skip(FEW_NODES).map(NodeId::name).toList();
+    }
+
+    /** The types of messages between nodes. */
+    private static SortedSet<String> types(Setup setup, long seed) {
+        List<NodeId> nodes = setup.cluster().nodes();
+        SortedSet<String> types = new TreeSet<>();
+        Run run = Simulation.run(setup, seed);
+        run.trace().of(Sent.class).forEach(sent -> {
+            if (nodes.contains(sent.from()) && nodes.contains(sent.to())) {
+                types.add(sent.message().type());
+            }
+        });
+        return types;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.anachron.search.shrink;
+import dev.anachron.run.blame.ForcedDeliveries;
+
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Simulation;
+import dev.anachron.run.blame.ForcedDeliveries.Place;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Replaces random choices about single messages by fixed ones, so that the removal of a part does
+ * not change the others: which messages are lost, and their latencies. Only the few that matter are
+ * written to the scenario.
+ */
+final class Schedule {
+    private static final String SHARE = "faults.1.loss.share";
+    private static final String USUAL = "1ms";
+    /** Up to this number, each message is tried. */
+    private static final int MESSAGES_AT_MOST = 100;
+
+    private final Trying trying;
+
+    Schedule(Trying trying) {
+        this.trying = trying;
+    }
+
+    void fix() {
+        losses();
+        latencies();
+    }
+
+    /** Whether its only fault loses messages at random. */
+    static boolean isDrawn(Candidate candidate) {
+        boolean alone = candidate.frame().size("faults") == 1;
+        return alone && candidate.frame().text(SHARE).matches("(?!100%).+");
+    }
+
+    /** Loses all messages except a few. */
+    private void losses() {
+        Candidate drawn = trying.smallest();
+        if (isDrawn(drawn)) {
+            Candidate fixed = drawn.with(frame -> frame.with(SHARE, "100%"));
+            List<Place> through = List.copyOf(through(drawn));
+            if (trying.take(fixed.sparing(through))) {
+                trying.fewest(through, fixed::sparing);
+            }
+        }
+    }
+
+    /** The messages that were not lost. */
+    private static SortedSet<Place> through(Candidate candidate) {
+        ForcedDeliveries.Counter counter = new ForcedDeliveries.Counter();
+        SortedMap<Long, Place> places = new TreeMap<>();
+        for (TraceEvent event : run(candidate).trace().events()) {
+            if (event instanceof Sent sent && ForcedDeliveries.Counter.counts(sent)) {
+                places.put(sent.id(), counter.next(sent));
+            } else if (event instanceof Dropped dropped) {
+                places.remove(dropped.id());
+            }
+        }
+        return new TreeSet<>(places.values());
+    }
+
+    private static Run run(Candidate candidate) {
+        return Simulation.run(candidate.setup().orElseThrow(), candidate.seed());
+    }
+
+    /** Gives all messages the same latency, except one. */
+    private void latencies() {
+        Candidate drawn = trying.smallest();
+        boolean calm = drawn.frame().text("network.latency").matches("|\\d+[mu]s");
+        if (!calm && drawn.frame().size("faults") == 0) {
+            Candidate fixed = drawn.with(frame -> frame.with("network.latency", USUAL));
+            trying.first(late(fixed).stream()
+                    .map(late -> fixed.with(frame -> frame.with("faults", "[" + late + "]")))
+                    .toList());
+        }
+    }
+
+    /** For each message, a fault that delays it: with all of its type, or alone. */
+    private static List<String> late(Candidate candidate) {
+        return run(candidate)
+                .trace()
+                .of(Sent.class)
+                .filter(ForcedDeliveries.Counter::counts)
+                .limit(MESSAGES_AT_MOST)
+                .flatMap(sent -> {
+                    String kind = "{ at: 0ms, delay: { by: 10ms, type: "
+                            + sent.message().type() + ", from: " + sent.from() + ", to: "
+                            + sent.to();
+                    return Stream.of(kind + " } }", kind + ", number: " + sent.id() + " } }");
+                })
+                .distinct()
+                .toList();
+    }
+}

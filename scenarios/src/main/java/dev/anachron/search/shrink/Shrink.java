@@ -1,0 +1,135 @@
+package dev.anachron.search.shrink;
+import dev.anachron.run.blame.Counterfactual;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Narrator;
+import dev.anachron.load.Draft;
+import dev.anachron.load.Loaded;
+import dev.anachron.load.SingleClients;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Setup;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the smallest scenario with the same kind of violation as a given run. */
+public final class Shrink {
+    /** Keys that describe the scenario or its results. */
+    private static final List<String> ABOUT = List.of(
+            "story", "about", "tags", "expect", "published", "parameters", "script", "base");
+
+    private Shrink() {}
+
+    /**
+     * The limits of a search.
+     *
+     * @param runs the greatest number of runs
+     * @param nanos the greatest real time
+     * @param jobs the number of parallel runs, which does not affect the result
+     */
+    public record Budget(int runs, long nanos, int jobs) {}
+
+    /** Decides whether a smaller scenario still fails. Several threads may ask it. */
+    @FunctionalInterface
+    public interface Test {
+        boolean fails(Setup setup, long seed);
+    }
+
+    /** Receives the progress of the search. */
+    public interface Watcher {
+        /**
+         * A scenario was tried.
+         *
+         * @param runs the number of tries so far
+         * @param smallest the smallest scenario with the violation, as YAML
+         */
+        void tried(int runs, Supplier<String> smallest);
+    }
+
+    /**
+     * The result.
+     *
+     * @param yaml the scenario
+     * @param runs the number of runs that it took
+     * @param complete whether the search was finished
+     */
+    public record Shrunk(String yaml, int runs, boolean complete) {}
+
+    /** The name of a scenario's smallest form. */
+    public static String name(String scenario) {
+        return scenario + "-smallest";
+    }
+
+    /** Shrinks the scenario of a variant that broke a promise. */
+    public static Shrunk of(
+            Loaded loaded, Judged judged, Finding finding, Budget budget, Watcher watcher) {
+        Counterfactual same = Counterfactual.of(finding, judged).ofTheSameKind(judged);
+        return of(
+                first(loaded, judged.variant(), finding.checker()),
+                judged.variant().setup(),
+                (setup, seed) -> same.from(seed).of(setup) == Counterfactual.Answer.BROKEN,
+                budget,
+                watcher);
+    }
+
+    /** Shrinks a scenario without variants and without a nemesis, whose set-up fails a test. */
+    public static Shrunk of(Draft draft, Setup setup, Test test, Budget budget, Watcher watcher) {
+        String nodes = setup.cluster().nodes().stream()
+                .filter(node -> !setup.cluster().shards().routers().contains(node))
+                .map(NodeId::name)
+                .collect(Collectors.joining(", ", "[", "]"));
+        Candidate first = new Candidate(
+                SingleClients.of(draft, setup).without("script").with("cluster.nodes", nodes),
+                setup.script());
+        Trying trying = new Trying(first, test, budget, watcher);
+        new Shrinking(trying).run();
+        return new Shrunk(trying.smallest().yaml(), trying.runs(), !trying.over());
+    }
+
+    private static Draft first(Loaded loaded, Scenario.Variant variant, String promise) {
+        String yaml = Objects.requireNonNull(loaded.drawnYamls().get(variant.name()));
+        Draft frame = Draft.of(yaml);
+        for (String part : ABOUT) {
+            frame = frame.without(part);
+        }
+        if (variant.expectations().stream().noneMatch(one -> one.subject().equals(promise))) {
+            frame = frame.without("question"); // it asked about something else
+        }
+        return frame.with("name", name(loaded.scenario().name()))
+                .with("expect", expectation(variant, promise));
+    }
+
+    /** The expectation for the promise. One about a number keeps its bound as written. */
+    private static String expectation(Scenario.Variant variant, String promise) {
+        return variant.expectations().stream()
+                .filter(one -> one.subject().equals(promise) && one.demand().aboutNumber())
+                .map(one -> one.text().substring(promise.length() + 1).strip())
+                .map(limit -> "{ " + promise + ": \"" + limit + "\" }")
+                .findFirst()
+                .orElse("{ " + promise + ": violated }");
+    }
+
+    /** The story of a violation in a run with few events. Without a conclusion that explains it, the verdict follows. */
+    public static String story(Judged judged, Finding finding) {
+        List<Claim> claims = judged.claims(finding).stream()
+                .filter(claim -> !(claim instanceof Conclusion.Cause))
+                .toList();
+        boolean open = claims.stream()
+                .noneMatch(claim ->
+                        claim instanceof Conclusion && !(claim instanceof Conclusion.Unexplained));
+        return Stream.concat(
+                        new Narrator(judged.dossier())
+                                .sentences(claims).stream().map(Evidence::text),
+                        Stream.of(finding.verdict().reason()).filter(reason -> open))
+                .distinct()
+                .collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,361 @@
+package dev.anachron.search.shrink;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.load.Draft;
+import dev.anachron.program.ProgramProtocol;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.ScriptStep;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Searches for the smallest scenario with the same kind of violation and the same seed. It first
+ * removes whole parts, then single ones (Zeller and Hildebrandt, "Simplifying and isolating
+ * failure-inducing input", 2002; Misherghi and Su, "HDD: hierarchical delta debugging", 2006).
+ *
+ * <p>Workloads give many opportunities for the violation, so nodes, clients and faults are removed
+ * first. Then a script replaces the workloads, and single steps are removed, and single statements of transactions.
+ */
+final class Shrinking {
+    private static final long MILLI = 1_000_000;
+    /** Durations that are easy to read. */
+    private static final List<Long> PLAIN_MILLIS = List.of(
+            1L, 2L, 5L, 10L, 20L, 50L, 100L, 150L, 200L, 250L, 300L, 350L, 400L, 500L, 700L, 1_000L,
+            1_500L, 2_000L, 3_000L, 5_000L, 10_000L);
+
+    /** Up to this number of nodes, every subset is tried. */
+    private static final int FEW_NODES = 6;
+    /** The number of other seeds that are tried after the removal of a step. */
+    private static final int SEEDS = 12;
+
+    private static final List<String> LATENCIES = List.of("1ms", "2ms", "5ms", "10ms");
+
+    private final Trying trying;
+
+    Shrinking(Trying trying) {
+        this.trying = trying;
+    }
+
+    void run() {
+        String whole = smallest().frame().text("duration");
+        shorten();
+        parts();
+        MessageFaultSearch troubles = new MessageFaultSearch(trying);
+        troubles.ofOneKind(whole);
+        shorten();
+        troubles.sooner();
+        parts();
+        new Scripting(trying).write();
+        String before;
+        do {
+            before = smallest().yaml();
+            steps();
+            new Statements(trying).leaveOut();
+            mergeClients();
+            parts();
+            calm();
+            plain();
+            moments();
+            values();
+            new Schedule(trying).fix();
+        } while (!smallest().yaml().equals(before) && !trying.over());
+    }
+
+    // Whole parts
+
+    /** Shortens the run. If the promise breaks often, it breaks early, too. */
+    private void shorten() {
+        long whole = Candidate.endNanos(setup());
+        List<Candidate> shorter = LongStream.of(16, 8, 4, 3, 2)
+                .map(part -> Math.max(MILLI, whole / part / MILLI * MILLI))
+                .mapToObj(
+                        nanos -> smallest().with(frame -> Candidate.ending(frame, setup(), nanos)))
+                .toList();
+        if (trying.first(shorter) > 0) {
+            shorten();
+        }
+    }
+
+    private void parts() {
+        int faults = smallest().frame().size("faults");
+        List<Integer> numbers = new ArrayList<>();
+        for (int i = 1; i <= faults; i++) {
+            numbers.add(i);
+        }
+        Candidate whole = smallest();
+        trying.fewest(numbers, kept -> without(whole, numbers, kept));
+        new TriggeredFaults(trying).reduce();
+        clients();
+        nodes();
+    }
+
+    static Candidate without(Candidate whole, List<Integer> all, List<Integer> kept) {
+        Draft frame = whole.frame();
+        for (int i = all.size(); i >= 1; i--) {
+            frame = kept.contains(i) ? frame : frame.without("faults." + i);
+        }
+        Draft rest = kept.isEmpty() ? frame.without("faults") : frame;
+        return whole.with(unused -> rest);
+    }
+
+    private void clients() {
+        Candidate whole = smallest();
+        List<String> clients = setup().clients().stream()
+                .map(client -> client.settings().id().name())
+                .toList();
+        trying.fewest(
+                clients,
+                kept -> whole.with(frame -> only(frame, clients, kept))
+                        .with(whole.steps().stream()
+                                .filter(step -> kept.contains(step.client().name()))
+                                .toList()));
+    }
+
+    /**
+     * Removes nodes. A smaller cluster may need smaller quorums, so each subset is also tried with
+     * the default ones.
+     */
+    private void nodes() {
+        List<String> nodes =
+                setup().cluster().nodes().stream().map(NodeId::name).toList();
+        Candidate whole = smallest().with(frame -> frame.with("cluster.nodes", nodes.toString()));
+        if (nodes.size() > FEW_NODES) {
+            trying.fewest(nodes, kept -> whole.with(frame -> only(frame, nodes, kept)));
+            return;
+        }
+        List<Candidate> fewer = new ArrayList<>();
+        for (List<String> kept : smallSets(nodes)) {
+            Candidate rest = whole.with(frame -> only(frame, nodes, kept));
+            fewer.add(rest);
+            Candidate plain = rest.with(Candidate::withoutCounts);
+            if (!plain.frame().yaml().equals(rest.frame().yaml())) {
+                fewer.add(plain);
+            }
+        }
+        trying.first(fewer);
+    }
+
+    /** All proper subsets, the smallest first. */
+    private static List<List<String>> smallSets(List<String> all) {
+        return IntStream.range(1, (1 << all.size()) - 1)
+                .boxed()
+                .sorted(Comparator.comparing(Integer::bitCount))
+                .map(set -> IntStream.range(0, all.size())
+                        .filter(i -> (set >> i & 1) == 1)
+                        .mapToObj(all::get)
+                        .toList())
+                .toList();
+    }
+
+    private static Draft only(Draft frame, List<String> all, List<String> kept) {
+        Draft rest = frame;
+        for (String name : all) {
+            rest = kept.contains(name) ? rest : rest.withoutParty(name);
+        }
+        return rest;
+    }
+
+    // Operations
+
+    private void steps() {
+        Candidate whole = smallest();
+        trying.fewest(whole.steps(), whole::with);
+        while (trying.first(apart()) >= 0
+                || (smallest().steps().size() > 2 && trying.first(withOtherSeeds()) >= 0)) {
+            Candidate fewer = smallest();
+            trying.fewest(fewer.steps(), fewer::with);
+        }
+    }
+
+    /**
+     * Scripts without one step, whose other steps are further apart, since the step may only have
+     * taken time.
+     */
+    private List<Candidate> apart() {
+        Candidate whole = smallest();
+        List<Candidate> others = new ArrayList<>();
+        for (long gap : List.of(10 * MILLI, 100 * MILLI, 500 * MILLI)) {
+            for (int i = 0; i < whole.steps().size() && whole.steps().size() > 1; i++) {
+                List<ScriptStep> fewer = new ArrayList<>(whole.steps());
+                fewer.remove(i);
+                long end = Candidate.endNanos(setup()) + gap * fewer.size();
+                others.add(whole.with(frame -> Candidate.ending(frame, setup(), end))
+                        .with(inTurn(fewer, gap)));
+            }
+        }
+        return others;
+    }
+
+    private static List<ScriptStep> inTurn(List<ScriptStep> steps, long gap) {
+        List<ScriptStep> apart = new ArrayList<>();
+        long at = steps.get(0).atNanos();
+        for (ScriptStep step : steps) {
+            apart.add(step.at(at));
+            at += gap;
+        }
+        return apart;
+    }
+
+    /**
+     * Scripts without one step, with other seeds, since the step may only have changed random
+     * choices.
+     */
+    private List<Candidate> withOtherSeeds() {
+        Candidate whole = smallest();
+        List<Candidate> others = new ArrayList<>();
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            String other = Integer.toString(seed);
+            for (int i = 0; i < whole.steps().size(); i++) {
+                List<ScriptStep> fewer = new ArrayList<>(whole.steps());
+                fewer.remove(i);
+                others.add(whole.with(frame -> frame.with("seed", other)).with(fewer));
+            }
+        }
+        return others;
+    }
+
+    /** Gives the operations of two clients to one. */
+    private void mergeClients() {
+        List<NodeId> clients =
+                setup().clients().stream().map(client -> client.settings().id()).toList();
+        Candidate whole = smallest();
+        List<Candidate> merged = new ArrayList<>();
+        for (NodeId from : clients) {
+            for (NodeId to : clients) {
+                if (!from.equals(to) && !whole.steps().isEmpty()) {
+                    merged.add(whole.with(frame -> frame.withoutParty(from.name()))
+                            .with(whole.steps().stream()
+                                    .map(step -> step.client().equals(from) ? step.by(to) : step)
+                                    .toList()));
+                }
+            }
+        }
+        if (trying.first(merged) >= 0) {
+            mergeClients();
+        }
+    }
+
+    /** Replaces values by 1, 2, 3, and so on. */
+    private void values() {
+        SortedMap<Long, Long> numbers = new TreeMap<>();
+        for (ScriptStep step : smallest().steps()) {
+            if (step.command() instanceof Command.Write write
+                    && write.value() instanceof Value.Int value) {
+                numbers.putIfAbsent(value.number(), numbers.size() + 1L);
+            }
+        }
+        List<ScriptStep> renamed = smallest().steps().stream()
+                .map(step -> step.command() instanceof Command.Write write
+                                && write.value() instanceof Value.Int value
+                        ? new ScriptStep(
+                                step.atNanos(),
+                                step.client(),
+                                new Command.Write(
+                                        write.key(), numbers.getOrDefault(value.number(), 1L)),
+                                step.level())
+                        : step)
+                .collect(Collectors.toList());
+        if (!renamed.equals(smallest().steps())) {
+            trying.take(smallest().with(renamed));
+        }
+    }
+
+    // Simplifications
+
+    /**
+     * Gives every message the same latency, so that the order of events no longer depends on random
+     * choices.
+     */
+    private void calm() {
+        Candidate whole = smallest();
+        if (!whole.frame().text("network.latency").matches("\\d+ms|")) {
+            trying.first(LATENCIES.stream()
+                    .map(latency -> whole.with(frame -> frame.with("network.latency", latency)))
+                    .toList());
+        }
+    }
+
+    /** Removes settings that can have their defaults. */
+    private void plain() {
+        List<String> paths = new ArrayList<>(List.of("network", "cluster.settings"));
+        Draft frame = smallest().frame();
+        for (String section : List.of("network", "cluster", "cluster.settings")) {
+            frame.keys(section).stream()
+                    .filter(key -> !List.of("protocol", "system", "nodes").contains(key))
+                    .forEach(key -> paths.add(section + "." + key));
+        }
+        for (int i = 1; i <= frame.size("clients"); i++) {
+            for (String key : frame.keys("clients." + i)) {
+                paths.add("clients." + i + "." + key);
+            }
+        }
+        for (int i = 1; i <= frame.size("faults"); i++) {
+            paths.add("faults." + i + ".for");
+        }
+        for (String path : paths) {
+            Candidate plainer = smallest().with(draft -> draft.without(path));
+            if (!path.endsWith(".name") && !smallest().frame().text(path).isEmpty()) {
+                trying.take(plainer);
+            }
+        }
+        if (setup().cluster().protocol().name().equals(ProgramProtocol.NAME)) {
+            return; // programs compute with the names of nodes, and might break in another way
+        }
+        trying.take(smallest().renumbered(setup().cluster().nodes()));
+        String count = Integer.toString(setup().cluster().nodes().size());
+        if (!smallest().frame().text("cluster.nodes").equals(count)) {
+            trying.take(smallest().with(draft -> draft.with("cluster.nodes", count)));
+        }
+    }
+
+    /** Moves each event as close as possible to the one before it, and to a round time. */
+    private void moments() {
+        Setup setup = setup();
+        List<Long> moments = smallest().moments(setup);
+        for (int i = 0; i < moments.size() && !trying.over(); i++) {
+            Candidate whole = smallest();
+            Setup now = setup();
+            List<Long> all = whole.moments(now);
+            if (i >= all.size()) {
+                return;
+            }
+            long at = all.get(i);
+            long before = i == 0 ? 0 : all.get(i - 1);
+            trying.first(gaps(at - before).stream()
+                    .map(gap -> whole.moved(
+                            now, moment -> moment < at ? moment : moment - at + before + gap))
+                    .toList());
+        }
+    }
+
+    /** Shorter round durations; for a duration that is not round, also the next longer one. */
+    private static List<Long> gaps(long gapNanos) {
+        List<Long> plain = PLAIN_MILLIS.stream().map(millis -> millis * MILLI).toList();
+        List<Long> gaps = new ArrayList<>();
+        plain.stream().filter(gap -> gap < gapNanos).forEach(gaps::add);
+        if (!plain.contains(gapNanos)) {
+            plain.stream().filter(gap -> gap > gapNanos).findFirst().ifPresent(gaps::add);
+            if (gapNanos % MILLI != 0) {
+                gaps.add((gapNanos / MILLI + 1) * MILLI);
+            }
+        }
+        return gaps;
+    }
+
+    private Candidate smallest() {
+        return trying.smallest();
+    }
+
+    private Setup setup() {
+        return smallest().setup().orElseThrow();
+    }
+}

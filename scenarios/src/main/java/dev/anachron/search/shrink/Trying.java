@@ -1,0 +1,149 @@
+package dev.anachron.search.shrink;
+
+import dev.anachron.search.shrink.Shrink.Budget;
+import dev.anachron.search.shrink.Shrink.Watcher;
+import dev.anachron.search.parallel.InOrder;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Tries several candidates in parallel, and selects the first in their order that still breaks the
+ * promise. So the result does not depend on the number of parallel runs.
+ */
+final class Trying {
+    private static final long PATIENCE_NANOS = 60_000_000_000L;
+
+    private final Shrink.Test test;
+    private final Budget budget;
+    private final Watcher watcher;
+    private Candidate smallest;
+    private int runs;
+
+    private final long begunNanos = System.nanoTime();
+
+    Trying(Candidate first, Shrink.Test test, Budget budget, Watcher watcher) {
+        this.smallest = first;
+        this.test = test;
+        this.budget = budget;
+        this.watcher = watcher;
+    }
+
+    Candidate smallest() {
+        return smallest;
+    }
+
+    int runs() {
+        return runs;
+    }
+
+    /** Whether the budget is used up. */
+    boolean over() {
+        return runs >= budget.runs() || System.nanoTime() - begunNanos > budget.nanos();
+    }
+
+    /** Returns to an earlier candidate, since later ones were no improvement. */
+    void back(Candidate before) {
+        smallest = before;
+    }
+
+    boolean take(Candidate candidate) {
+        return first(List.of(candidate)) == 0;
+    }
+
+    /**
+     * The index of the first candidate that still breaks the promise, which becomes the smallest
+     * one; -1 for none.
+     */
+    int first(List<Candidate> candidates) {
+        if (candidates.isEmpty() || over()) {
+            return -1;
+        }
+        List<Integer> found = new ArrayList<>();
+        InOrder<Boolean> inOrder =
+                new InOrder<>(Math.min(budget.jobs(), candidates.size()), work(candidates));
+        try {
+            inOrder.run(0, candidates.size(), (task, fails) -> {
+                runs++;
+                if (fails) {
+                    found.add((int) task);
+                    smallest = candidates.get((int) task);
+                }
+                watcher.tried(runs, smallest::yaml);
+                return found.isEmpty() && !over();
+            });
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return found.isEmpty() ? -1 : found.get(0);
+    }
+
+    // Delta debugging
+
+    /**
+     * Removes as many items as possible: first halves, then quarters, and finally single ones,
+     * until each remaining item is needed.
+     *
+     * @param candidate creates the scenario with the remaining items
+     * @return the remaining items
+     */
+    <T> List<T> fewest(List<T> all, Function<List<T>, Candidate> candidate) {
+        if (all.isEmpty() || take(candidate.apply(List.of()))) {
+            return List.of();
+        }
+        List<T> left = all;
+        int size = all.size();
+        int before;
+        do {
+            size = Math.max(1, size / 2);
+            before = left.size();
+            left = thinned(left, size, candidate);
+        } while ((size > 1 || left.size() < before) && left.size() > 1 && !over());
+        return left;
+    }
+
+    /** Goes through the list once, and removes each stretch of this size that is not needed. */
+    private <T> List<T> thinned(List<T> all, int size, Function<List<T>, Candidate> candidate) {
+        List<T> left = all;
+        int from = 0;
+        while (from < left.size()) {
+            List<List<T>> fewer = new ArrayList<>();
+            for (int i = from; i < left.size() && size < left.size(); i += size) {
+                List<T> rest = new ArrayList<>(left.subList(0, i));
+                rest.addAll(left.subList(Math.min(left.size(), i + size), left.size()));
+                fewer.add(rest);
+            }
+            int found = first(fewer.stream().map(candidate).toList());
+            if (found < 0) {
+                return left;
+            }
+            left = fewer.get(found);
+            from += found * size;
+        }
+        return left;
+    }
+
+    private InOrder.Work<Boolean> work(List<Candidate> candidates) {
+        return new InOrder.Work<>() {
+            @Override
+            public Boolean result(long task) {
+                Candidate candidate = candidates.get((int) task);
+                return candidate
+                        .setup()
+                        .filter(setup -> test.fails(setup, candidate.seed()))
+                        .isPresent();
+            }
+
+            @Override
+            public Boolean givenUp(long task) {
+                return false;
+            }
+
+            @Override
+            public long patienceNanos() {
+                return PATIENCE_NANOS;
+            }
+        };
+    }
+}

@@ -1,0 +1,85 @@
+package dev.anachron.search.sweep;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The combinations of the options {@code --set PATH=V1,V2,…}. Options with one value apply to all
+ * of them. The first option varies slowest.
+ *
+ * @param fixed the options with one value, each as {@code path=value}
+ * @param choices the combinations; a single empty one if nothing varies
+ */
+public record Grid(List<String> fixed, List<List<String>> choices) {
+    public Grid {
+        fixed = List.copyOf(fixed);
+        choices = List.copyOf(choices);
+    }
+
+    /** Creates it from the options, in order. */
+    public static Grid of(List<String> sets) {
+        List<String> fixed = new ArrayList<>();
+        List<List<String>> choices = List.of(List.of());
+        for (String set : sets) {
+            List<String> values = values(set);
+            if (values.size() == 1) {
+                fixed.add(values.get(0));
+            } else {
+                choices = times(choices, values);
+            }
+        }
+        return new Grid(fixed, choices);
+    }
+
+    /** All changes for a combination. */
+    public List<String> sets(List<String> choice) {
+        List<String> sets = new ArrayList<>(fixed);
+        sets.addAll(choice);
+        return sets;
+    }
+
+    private static List<List<String>> times(List<List<String>> choices, List<String> values) {
+        List<List<String>> product = new ArrayList<>();
+        for (List<String> choice : choices) {
+            for (String value : values) {
+                List<String> longer = new ArrayList<>(choice);
+                longer.add(value);
+                product.add(List.copyOf(longer));
+            }
+        }
+        return product;
+    }
+
+    /**
+     * One {@code path=value} for each value. Commas in brackets, braces and quotes do not separate
+     * values.
+     */
+    private static List<String> values(String set) {
+        int sign = set.indexOf('=');
+        List<String> values = new ArrayList<>();
+        int depth = 0;
+        char quote = 0;
+        int from = sign + 1;
+        for (int i = from; sign > 0 && i < set.length(); i++) {
+            char at = set.charAt(i);
+            if (quote != 0) {
+                quote = at == quote ? 0 : quote;
+            } else if (at == '"' || at == '\'') {
+                quote = at;
+            } else if (at == '[' || at == '{' || at == '(') {
+                depth++;
+            } else if (at == ']' || at == '}' || at == ')') {
+                depth--;
+            } else if (at == ',' && depth == 0) {
+                values.add(set.substring(0, sign + 1) + set.substring(from, i).strip());
+                from = i + 1;
+            }
+        }
+        values.add(
+                values.isEmpty()
+                        ? set
+                        : set.substring(0, sign + 1) + set.substring(from).strip());
+        // A value that is given twice counts once, so that no two runs of a sweep are equal.
+        return values.stream().distinct().toList();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.anachron.search.sweep;
+
+import dev.anachron.page.ReportPage;
+import dev.anachron.page.SweepView;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
+import dev.anachron.result.JUnitXml;
+import dev.anachron.result.JUnitXml.Outcome;
+import dev.anachron.result.JUnitXml.Suite;
+import dev.anachron.result.JUnitXml.Test;
+import dev.anachron.result.SweepFolder;
+import dev.anachron.result.SweepJson;
+import dev.anachron.result.WholeFile;
+import dev.anachron.sweep.Summary;
+import dev.anachron.sweep.Tally;
+import dev.anachron.sweep.Tally.Came;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Creates the files of a sweep besides its lines. */
+public final class SweepFiles {
+    private SweepFiles() {}
+
+    /**
+     * The files of the folder.
+     *
+     * @param question the scenario's question
+     * @param scenario its YAML
+     */
+    public static SortedMap<String, Content> of(Summary summary, String question, String scenario) {
+        SortedMap<String, Content> files = new TreeMap<>();
+        files.put(SweepFolder.SUMMARY, Content.of(SweepJson.summary(summary)));
+        files.put(SweepFolder.PAGE, Content.of(ReportPage.html(SweepView.of(summary, question))));
+        files.put(SweepFolder.SCENARIO, Content.of(scenario));
+        return files;
+    }
+
+    /** Writes a test suite for each cell, with a test for each expectation, for build servers. */
+    public static void junit(Summary summary, Path file) throws CannotWriteException {
+        String scenario = summary.design().scenario();
+        List<Suite> suites = summary.tallies().stream()
+                .map(tally -> new Suite(
+                        scenario + ": " + tally.cell().title(),
+                        scenario + "." + tally.cell().title(),
+                        tests(tally)))
+                .toList();
+        WholeFile.at(file).write(JUnitXml.of(scenario, suites));
+    }
+
+    private static List<Test> tests(Tally tally) {
+        List<Test> tests = new ArrayList<>();
+        tally.expectations().forEach(came -> tests.add(test(came)));
+        tests.add(endings(tally));
+        tally.doubts()
+                .forEach(doubt -> tests.add(new Test(
+                        "the runs are a real test", Outcome.SKIPPED, doubt.text(), List.of())));
+        return tests;
+    }
+
+    private static Test test(Came came) {
+        String name = came.expected().text()
+                + (came.expected().sometimes() ? ", with some seed" : ", with every seed");
+        return switch (came.outcome()) {
+            case MET -> Test.passed(name);
+            case UNDECIDED -> new Test(name, Outcome.SKIPPED, "", List.of());
+            case NOT_MET ->
+                new Test(
+                        name,
+                        Outcome.FAILED,
+                        "met with " + came.met() + " of " + came.runs() + " seeds",
+                        came.unmet().first().stream().map(Tally.Example::replay).toList());
+        };
+    }
+
+    private static Test endings(Tally tally) {
+        String name = "every run comes to its end";
+        List<String> lines = tally.failed().entrySet().stream()
+                .flatMap(failed -> failed.getValue().first().stream()
+                        .map(example -> failed.getKey() + ": " + example.replay()))
+                .toList();
+        return lines.isEmpty() ? Test.passed(name) : new Test(name, Outcome.ERROR, "", lines);
+    }
+}

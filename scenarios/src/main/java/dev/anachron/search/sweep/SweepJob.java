@@ -1,0 +1,25 @@
+package dev.anachron.search.sweep;
+import dev.anachron.search.parallel.Tasks;
+
+import dev.anachron.run.bounded.RunLimits;
+import dev.anachron.sweep.RunLine.Ending;
+
+import java.util.List;
+
+/**
+ * The data that another machine needs for the runs of a sweep.
+ *
+ * @param choices for each combination of the grid, the scenario's YAML, which needs no other files
+ * @param limits the limits of each run
+ */
+public record SweepJob(List<String> choices, RunLimits limits)
+        implements Tasks.Errand<Task, List<Ending>> {
+    public SweepJob {
+        choices = List.copyOf(choices);
+    }
+
+    @Override
+    public Trials open() {
+        return Trials.of(this);
+    }
+}

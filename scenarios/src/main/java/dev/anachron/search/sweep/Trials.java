@@ -1,0 +1,245 @@
+package dev.anachron.search.sweep;
+import dev.anachron.search.parallel.Tasks;
+
+import dev.anachron.run.VariantPromises;
+
+import dev.anachron.check.Verdict;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.history.Operation;
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.load.Draft;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Loaded;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.variant.VariantContent;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Expectation.Sense;
+import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.run.bounded.BoundedRun;
+import dev.anachron.run.bounded.Promises;
+import dev.anachron.run.bounded.Recording;
+import dev.anachron.run.bounded.RunLimits;
+import dev.anachron.run.bounded.RunResult;
+import dev.anachron.store.TraceStores;
+import dev.anachron.sweep.Cell;
+import dev.anachron.sweep.RunLine.Ending;
+import dev.anachron.sweep.RunLine.Failed;
+import dev.anachron.sweep.RunLine.How;
+import dev.anachron.sweep.RunLine.Ran;
+import dev.anachron.sweep.RunLine.Unmet;
+import dev.anachron.trace.InsightEvents;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** Executes the runs of a sweep one by one. Several threads may use it. */
+public final class Trials implements Tasks<Task, List<Ending>> {
+    private final List<Loaded> choices;
+    /** For each choice, its variants with a nemesis, by name. */
+    private final List<Map<String, Draft>> drafts;
+
+    private final RunLimits limits;
+    /** Variants with a checker that reads every event. */
+    private final Set<String> readThrough = ConcurrentHashMap.newKeySet();
+
+    private Trials(List<Loaded> choices, RunLimits limits) {
+        this.choices = List.copyOf(choices);
+        this.drafts = choices.stream().map(Trials::drafts).toList();
+        this.limits = limits;
+    }
+
+    /**
+     * Reads the scenario for each combination, so that errors are found before the first run.
+     *
+     * @param only the variants to run; empty for all
+     * @throws InvalidScenarioException with all problems of the first invalid combination
+     */
+    public static Trials of(Source source, Grid grid, List<String> only, RunLimits limits)
+            throws InvalidScenarioException {
+        List<Loaded> choices = new ArrayList<>();
+        for (List<String> choice : grid.choices()) {
+            choices.add(ScenarioLoader.load(source, new Overrides(grid.sets(choice), null, only)));
+        }
+        return choices.stream().anyMatch(one -> OwnProtocols.changeFor(one.scenario()))
+                ? of(source, grid, only, limits)
+                : new Trials(choices, limits);
+    }
+
+    /** The runs of an errand. */
+    static Trials of(SweepJob errand) {
+        return new Trials(errand.choices().stream().map(Trials::again).toList(), errand.limits());
+    }
+
+    @Override
+    public SweepJob errand() {
+        return new SweepJob(choices.stream().map(Loaded::resolvedYaml).toList(), limits);
+    }
+
+    private static Map<String, Draft> drafts(Loaded loaded) {
+        return loaded.scenario().variants().stream()
+                .filter(variant -> !variant.drawn().isNothing())
+                .collect(Collectors.toMap(
+                        Variant::name, variant -> Draft.of(loaded.variantYaml(variant.name()))));
+    }
+
+    private static Loaded again(String yaml) {
+        try {
+            Loaded loaded = ScenarioLoader.load(new Source("the scenario", yaml), Overrides.NONE);
+            return OwnProtocols.changeFor(loaded.scenario()) ? again(yaml) : loaded;
+        } catch (InvalidScenarioException e) {
+            throw new IllegalStateException("what was read cannot be read again", e);
+        }
+    }
+
+    /** The scenario with the first combination. */
+    public Loaded loaded() {
+        return choices.get(0);
+    }
+
+    /** The cells, by combination and then by variant. */
+    public List<Cell> cells(Grid grid) {
+        List<Cell> cells = new ArrayList<>();
+        for (int choice = 0; choice < choices.size(); choice++) {
+            for (Variant variant : choices.get(choice).scenario().variants()) {
+                cells.add(new Cell(variant.name(), grid.choices().get(choice), expected(variant)));
+            }
+        }
+        return cells;
+    }
+
+    private static List<Cell.Expected> expected(Variant variant) {
+        return variant.expectations().stream()
+                .map(expectation -> new Cell.Expected(
+                        expectation.written(), expectation.sense() == Sense.SOMETIMES))
+                .toList();
+    }
+
+    /** Runs every variant in order. */
+    @Override
+    public List<Ending> result(Task task) {
+        return choices.get(task.choice()).scenario().variants().stream()
+                .map(variant -> ending(drawn(variant, task), task.seed()))
+                .toList();
+    }
+
+    @Override
+    public List<Ending> givenUp(Task task) {
+        return Collections.nCopies(variants(task.choice()), exceeded(RunLimits.Kind.REAL_TIME));
+    }
+
+    private int variants(int choice) {
+        return choices.get(choice).scenario().variants().size();
+    }
+
+    /** The real time for a task. Simulations end themselves earlier, with a limit per variant. */
+    @Override
+    public long patienceNanos() {
+        return Math.multiplyExact(limits.realNanos(), variants(0) + 1);
+    }
+
+    /** The variant with the choices that its nemesis draws from the task's seed. */
+    private Variant drawn(Variant variant, Task task) {
+        Draft draft = drafts.get(task.choice()).get(variant.name());
+        if (draft == null) {
+            return variant;
+        }
+        try {
+            VariantContent content = draft.content(task.seed());
+            return new Variant(
+                    variant.name(),
+                    variant.story(),
+                    variant.changes(),
+                    Objects.requireNonNull(content.setup()),
+                    content.expectations(),
+                    content.published(),
+                    content.resolved().drawn());
+        } catch (InvalidScenarioException e) {
+            throw new IllegalStateException("what was read cannot be read again", e);
+        }
+    }
+
+    private Ending ending(Variant variant, long seed) {
+        try (TraceStores stores = TraceStores.temporary()) {
+            // All events are kept only if a checker reads them; most checkers need a fifth.
+            RunResult result = new BoundedRun(variant.setup(), seed, limits, new VariantPromises(variant))
+                    .run(
+                            readThrough.contains(variant.name())
+                                    ? Recording.whole(stores)
+                                    : Recording.onDemand(stores));
+            if (result instanceof RunResult.OutOfBudget over && over.limit() != null) {
+                return exceeded(over.limit());
+            } else if (result instanceof RunResult.Failed failed && failed.thrown() != null) {
+                return new Failed(How.CRASHED, failed.thrown().toString());
+            }
+            Judged judged = Objects.requireNonNull(result.judged());
+            Ran ran = ran(judged);
+            if (judged.run().trace().events() instanceof InsightEvents insights
+                    && insights.wasTooLittle()) {
+                readThrough.add(variant.name());
+            }
+            return ran;
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            return new Failed(How.CRASHED, e.toString());
+        }
+    }
+
+    private Ending exceeded(RunLimits.Kind limit) {
+        return new Failed(
+                limit == RunLimits.Kind.EVENTS ? How.OUT_OF_BUDGET : How.HUNG,
+                limits.exceeded(limit));
+    }
+
+    /** A run without a successful operation tests nothing, unless its scenario is about that outage. */
+    private static boolean isIdle(Judged judged) {
+        List<Operation> operations = judged.run().history().operations();
+        return !operations.isEmpty()
+                && operations.stream().noneMatch(Operation::ok)
+                && judged.expectations().stream()
+                        .map(Judged.Met::expectation)
+                        .noneMatch(one -> one.demand() instanceof Expectation.Violated
+                                || Waits.isAbout(one.subject())
+                                || one.subject().startsWith("availability")
+                                || (one.demand().aboutNumber()
+                                        && judged.measure(one.subject()) > 0));
+    }
+
+    private static Ran ran(Judged judged) {
+        SortedMap<String, Double> measures = new TreeMap<>();
+        judged.measures().stream()
+                .filter(measured -> !Double.isNaN(measured.value()))
+                .forEach(measured -> measures.put(measured.measure(), measured.value()));
+        List<Unmet> unmet = judged.expectations().stream()
+                .filter(met -> !met.met())
+                .map(met -> new Unmet(
+                        met.expectation().text(), met.measured(), Judgement.undecided(judged, met)))
+                .toList();
+        return new Ran(
+                judged.run().trace().hash(),
+                judged.run().events(),
+                !judged.vacuity().isEmpty() || isIdle(judged),
+                with(judged, Verdict.Status.INVALID),
+                with(judged, Verdict.Status.UNKNOWN),
+                measures,
+                unmet);
+    }
+
+    private static List<String> with(Judged judged, Verdict.Status status) {
+        return judged.findings().stream()
+                .filter(finding -> finding.verdict().status() == status)
+                .map(Judged.Finding::checker)
+                .toList();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.anachron.teach.course;
+
+import dev.anachron.run.Embedded;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Loaded;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.load.course.Exercise;
+import dev.anachron.load.course.StartingPoint;
+import dev.anachron.load.course.Syllabus;
+import dev.anachron.load.course.Syllabus.Lesson;
+import dev.anachron.load.course.SyllabusReader;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+
+/** The syllabus of the catalogue, and the pages for its exercises. */
+public final class Courses {
+    private static final String FILE = "syllabus.yaml";
+
+    /** The guide for courses has published this path. */
+    private static final String FOLDER = "/dev/anachron/run/course/";
+
+    private Courses() {}
+
+    /**
+     * The syllabus for the catalogue.
+     *
+     * @param scenarios the names of its scenarios
+     */
+    public static Syllabus shipped(List<String> scenarios) throws InvalidScenarioException {
+        try (InputStream in = Courses.class.getResourceAsStream(FOLDER + FILE)) {
+            String text =
+                    new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+            return SyllabusReader.read(new Source(FILE, text), scenarios);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The file of the page with a lesson's exercises. */
+    public static String file(Lesson lesson) {
+        return "exercises-" + lesson.scenario() + ".html";
+    }
+
+    /** A lesson, and the page on which its exercises are done. */
+    public record Practice(Lesson lesson, Site.Part part) {}
+
+    /** The page for a lesson's exercises, with the scenario with which they begin and an editor. */
+    public static Practice practice(Lesson lesson, Source source, String version)
+            throws InvalidScenarioException {
+        Source start = start(lesson, source);
+        Loaded loaded = ScenarioLoader.load(start, Overrides.NONE);
+        long seed = loaded.scenario().seed();
+        String request =
+                Embedded.of(start, Overrides.NONE, start.name(), version, seed, true, lesson);
+        String command = "anachron run " + start.name() + " --seed " + seed;
+        return new Practice(lesson, new Site.Part("", loaded, command, request));
+    }
+
+    private static Source start(Lesson lesson, Source source) throws InvalidScenarioException {
+        return new Source(lesson.scenario() + ".yaml", StartingPoint.of(source, lesson.start()));
+    }
+
+    /**
+     * The first exercise that is solved from the start, or whose stored solution does not solve it;
+     * empty if there is none.
+     */
+    public static String flaw(Lesson lesson, Source source) throws InvalidScenarioException {
+        Source start = start(lesson, source);
+        for (Exercise exercise : lesson.exercises()) {
+            String task = "the exercise '" + exercise.task() + "' ";
+            if (attempt(exercise, start, List.of()).solved()) {
+                return task + "is solved before anything is changed";
+            }
+            List<String> solution = exercise.solution();
+            Solution solved = attempt(exercise, start, solution);
+            if (!solution.isEmpty() && !solved.solved()) {
+                return task + "is not solved by its solution: " + solved.missing();
+            }
+        }
+        return "";
+    }
+
+    private static Solution attempt(Exercise exercise, Source start, List<String> changes)
+            throws InvalidScenarioException {
+        return Solution.of(
+                exercise,
+                start,
+                start,
+                changes,
+                (setup, seed) -> Simulation.of(setup, seed).run());
+    }
+}

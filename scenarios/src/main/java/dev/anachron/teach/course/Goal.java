@@ -1,0 +1,72 @@
+package dev.anachron.teach.course;
+
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Judged.Measured;
+import dev.anachron.report.Judged.Met;
+import dev.anachron.run.Judgement;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Expectation.Compares;
+
+/**
+ * An expectation of an exercise, with its result in words.
+ *
+ * @param result for example {@code stale-reads is 265, but must be 0}
+ * @param meaning the promise, or the meaning of the measure, as a sentence
+ */
+public record Goal(boolean met, String result, String meaning) {
+    static Goal of(Judged judged, Met met) {
+        return met.expectation().demand().aboutNumber()
+                ? number(judged, met)
+                : promise(judged, met);
+    }
+
+    private static Goal number(Judged judged, Met met) {
+        String name = met.expectation().subject();
+        Measured measured = judged.measured(name);
+        if (Double.isNaN(measured.value())) {
+            return new Goal(met.met(), "The run has no value for " + name, measured.summary());
+        }
+        String result = name + " is " + Judgement.shown(judged, met);
+        return new Goal(
+                met.met(),
+                met.met() ? result : result + ", but must be " + demanded(met.expectation()),
+                measured.summary());
+    }
+
+    private static String demanded(Expectation expectation) {
+        String bound = expectation.written().bound();
+        if (!(expectation.demand() instanceof Compares demand)) {
+            return bound;
+        }
+        return switch (demand.relation()) {
+            case LESS -> "less than " + bound;
+            case AT_MOST -> "at most " + bound;
+            case EQUAL -> bound;
+            case AT_LEAST -> "at least " + bound;
+            case MORE -> "more than " + bound;
+        };
+    }
+
+    /** An untested promise does not count as kept. */
+    private static Goal promise(Judged judged, Met met) {
+        String name = met.expectation().subject();
+        String promise = "the promise ‘" + name + "’";
+        String meaning = judged.findings().stream()
+                .filter(finding -> finding.checker().equals(name))
+                .map(Finding::promise)
+                .findFirst()
+                .orElse("");
+        if (judged.idle(met)) {
+            return new Goal(false, "Nothing in the run tests " + promise, meaning);
+        }
+        Status status = judged.verdict(name).status();
+        String result = switch (status) {
+            case VALID -> "The run keeps " + promise + (met.met() ? "" : ", but must break it");
+            case INVALID -> "The run breaks " + promise;
+            case UNKNOWN -> "The checker could not decide on " + promise;
+        };
+        return new Goal(met.met(), result, meaning);
+    }
+}

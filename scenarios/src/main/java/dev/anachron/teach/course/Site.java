@@ -1,0 +1,215 @@
+package dev.anachron.teach.course;
+
+import dev.anachron.load.Loaded;
+import dev.anachron.load.course.Exercise;
+import dev.anachron.load.course.Syllabus.Lesson;
+import dev.anachron.page.PageView;
+import dev.anachron.page.ReportPage;
+import dev.anachron.page.SiteView;
+import dev.anachron.page.SiteView.Advice;
+import dev.anachron.page.SiteView.Chapter;
+import dev.anachron.page.SiteView.Entry;
+import dev.anachron.page.SiteView.Link;
+import dev.anachron.page.SiteView.Price;
+import dev.anachron.page.SiteView.Question;
+import dev.anachron.page.SiteView.Step;
+import dev.anachron.picture.render.Png;
+import dev.anachron.picture.view.Preview;
+import dev.anachron.player.FilmText;
+import dev.anachron.report.Report;
+import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.Content;
+import dev.anachron.result.SiteFolder;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Progress;
+import dev.anachron.run.Runs;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.store.TraceStores;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a static site: the pages of many scenarios, an index and a catalogue. */
+public final class Site {
+    /** The limit of pages made in parallel, since each needs memory for the traces of a scenario's variants. */
+    public static final int PAGES_AT_MOST = 4;
+
+    private final SiteFolder folder;
+    private final Path scratch;
+    private final String version;
+    private final SiteMap map;
+    private final String address;
+
+    /**
+     * Prepares the site.
+     *
+     * @param scratch the folder for long traces during the work
+     * @param address the address of the published site, which ends with a slash; empty if it is not
+     *     known
+     */
+    public Site(SiteFolder folder, Path scratch, String version, SiteMap map, String address) {
+        this.folder = folder;
+        this.scratch = scratch;
+        this.version = version;
+        this.map = map;
+        this.address = address;
+    }
+
+    /**
+     * A scenario of the site.
+     *
+     * @param command the command that repeats its run
+     * @param request the data with which its page runs it, as JSON
+     */
+    public record Part(String family, Loaded loaded, String command, String request) {}
+
+    /**
+     * A page that was written.
+     *
+     * @param prices what its variants cost, if they are levels of consistency
+     */
+    public record Written(
+            SiteView.Entry entry, Judgement.Outcome outcome, Map<String, String> prices) {
+        public Written {
+            prices = Collections.unmodifiableMap(new LinkedHashMap<>(prices));
+        }
+    }
+
+    /** The number of pages to make in parallel on this machine. */
+    public static int pagesAtOnce() {
+        return Math.min(PAGES_AT_MOST, Runtime.getRuntime().availableProcessors());
+    }
+
+    /** Runs a scenario and writes its page. Several of these tasks may run in parallel. */
+    public Callable<Written> writing(Part part) {
+        return writing(part, SiteMap.page(part.loaded().scenario().name()));
+    }
+
+    /** Runs a scenario and writes its page into a file of this name. */
+    public Callable<Written> writing(Part part, String file) {
+        return () -> {
+            try (TraceStores stores = new TraceStores(scratch, TraceStores.room(pagesAtOnce()))) {
+                Report report = report(part, stores);
+                PageView page = PageView.of(report, FilmText::of);
+                String level = map.syllabus().level(report.scenario().name()).word();
+                SiteView.Entry entry = SiteView.Entry.of(
+                        part.family(), level, report.scenario().tags(), page);
+                ReportPage.Place place =
+                        new ReportPage.Place(map.catalogue(), address, file, map.links(file));
+                folder.add(file, Content.of(ReportPage.html(page, part.request(), place, false)));
+                if (file.equals(entry.file())) { // exercises share the picture of their scenario
+                    folder.add(
+                            page.imprint().scenario() + ".png",
+                            Content.of(Png.render(
+                                    Preview.of(
+                                            page.question(),
+                                            page.answer(),
+                                            "Anachron · " + page.imprint().scenario()),
+                                    Preview.WIDTH)));
+                }
+                return new Written(entry, Judgement.outcome(report), Prices.of(report));
+            }
+        };
+    }
+
+    /** The same report as that of the command {@code run}. */
+    private Report report(Part part, TraceStores stores) {
+        Scenario scenario = part.loaded().scenario();
+        return Runs.shown(Runs.report(
+                scenario,
+                Runs.Simulator.watching(stores, scenario.variants().size()),
+                Progress.NONE,
+                UnaryOperator.identity(),
+                new Runs.Maker(version, part.command())));
+    }
+
+    /**
+     * Writes the index and the catalogue, and moves the site to its place.
+     *
+     * @param playground the page on which readers write scenarios; null for none
+     */
+    public void finish(List<Written> pages, @Nullable Written playground)
+            throws CannotWriteException {
+        String editor = playground == null ? "" : playground.entry().file();
+        for (String file : new TreeSet<>(List.of(SiteView.INDEX, map.catalogue()))) {
+            folder.add(file, Content.of(ReportPage.html(view(file, pages), editor)));
+        }
+        for (var script : ReportPage.engineScripts().entrySet()) {
+            folder.add(script.getKey(), Content.of(script.getValue()));
+        }
+        folder.finish();
+    }
+
+    private SiteView view(String file, List<Written> pages) {
+        List<Entry> entries = pages.stream().map(Written::entry).toList();
+        List<Chapter> chapters = chapters(entries);
+        return new SiteView(
+                version,
+                file,
+                map.catalogue(),
+                chapters.isEmpty() ? "" : map.syllabus().title(),
+                chapters,
+                map.syllabus().choices().stream()
+                        .map(choice -> new Advice(
+                                choice.data(),
+                                choice.need(),
+                                choice.level(),
+                                prices(choice.variant(), pages)))
+                        .filter(advice -> !advice.prices().isEmpty())
+                        .toList(),
+                TextbookClaims.about(entries),
+                SiteView.families(entries));
+    }
+
+    /** Lessons whose scenario is not in the site are left out. */
+    private List<Chapter> chapters(List<Entry> entries) {
+        Map<String, List<Step>> chapters = new LinkedHashMap<>();
+        String title = "";
+        int number = 0;
+        for (Lesson lesson : map.syllabus().lessons()) {
+            title = lesson.part().isEmpty() ? title : lesson.part();
+            Optional<Entry> entry = SiteView.find(entries, lesson.scenario());
+            if (entry.isPresent()) {
+                chapters.computeIfAbsent(title, unused -> new ArrayList<>())
+                        .add(new Step(
+                                ++number,
+                                entry.get(),
+                                lesson.teaches(),
+                                lesson.exercises().stream().map(Exercise::task).toList(),
+                                map.exercisesOf(lesson),
+                                questions(lesson, entries)));
+            }
+        }
+        return chapters.entrySet().stream()
+                .map(chapter -> new Chapter(chapter.getKey(), chapter.getValue()))
+                .toList();
+    }
+
+    /** Those whose proof the site has. */
+    private static List<Question> questions(Lesson lesson, List<Entry> entries) {
+        return lesson.questions().stream()
+                .flatMap(asked -> SiteView.find(entries, asked.scenario())
+                        .map(entry -> new Question(
+                                asked.ask(), asked.answer(), entry.link(asked.variant())))
+                        .stream())
+                .toList();
+    }
+
+    private static List<Price> prices(String variant, List<Written> pages) {
+        return pages.stream()
+                .filter(page -> page.prices().containsKey(variant))
+                .map(page -> new Price(
+                        Objects.requireNonNull(page.prices().get(variant)),
+                        new Link(page.entry().name(), page.entry().link(variant).address())))
+                .toList();
+    }
+}

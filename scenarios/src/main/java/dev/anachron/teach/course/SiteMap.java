@@ -1,0 +1,60 @@
+package dev.anachron.teach.course;
+
+import dev.anachron.load.course.Syllabus;
+import dev.anachron.load.course.Syllabus.Lesson;
+import dev.anachron.page.LessonLinks;
+import dev.anachron.page.SiteView;
+
+import java.util.List;
+
+/**
+ * The pages that a site will have. They are known before any run, so that each page can link to
+ * the others.
+ *
+ * @param scenarios the names of its scenarios
+ * @param exercises the names of the scenarios whose exercises have a page
+ */
+public record SiteMap(Syllabus syllabus, List<String> scenarios, List<String> exercises) {
+    private static final String CATALOGUE = "catalogue";
+
+    public SiteMap {
+        scenarios = List.copyOf(scenarios);
+        exercises = List.copyOf(exercises);
+    }
+
+    /** The file of a scenario's page. */
+    static String page(String scenario) {
+        return scenario + ".html";
+    }
+
+    /** The file that lists all scenarios: the index, if there is no lesson or a scenario has the catalogue's name. */
+    String catalogue() {
+        boolean taken = scenarios.stream().anyMatch(CATALOGUE::equalsIgnoreCase);
+        return taken || lessons().isEmpty() ? SiteView.INDEX : page(CATALOGUE);
+    }
+
+    /** The file of a lesson's exercises; empty if there is none. */
+    String exercisesOf(Lesson lesson) {
+        return exercises.contains(lesson.scenario()) ? Courses.file(lesson) : "";
+    }
+
+    /** The links of the page in this file. */
+    LessonLinks links(String file) {
+        List<Lesson> lessons = lessons();
+        for (int i = 0; i < lessons.size(); i++) {
+            String lesson = page(lessons.get(i).scenario());
+            String practice = exercisesOf(lessons.get(i));
+            if (file.equals(lesson) || file.equals(practice)) {
+                String next = i + 1 < lessons.size() ? page(lessons.get(i + 1).scenario()) : "";
+                return new LessonLinks(i + 1, lessons.size(), lesson, practice, next);
+            }
+        }
+        return LessonLinks.NONE;
+    }
+
+    private List<Lesson> lessons() {
+        return syllabus.lessons().stream()
+                .filter(lesson -> scenarios.contains(lesson.scenario()))
+                .toList();
+    }
+}

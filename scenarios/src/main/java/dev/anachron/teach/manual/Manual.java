@@ -1,0 +1,126 @@
+package dev.anachron.teach.manual;
+
+import dev.anachron.codec.json.JsonArray;
+import dev.anachron.page.ManualPage;
+import dev.anachron.page.SiteView;
+import dev.anachron.result.Content;
+import dev.anachron.teach.manual.Markdown.Section;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.commonmark.node.Code;
+import org.commonmark.node.Image;
+import org.commonmark.node.Link;
+import org.commonmark.node.Text;
+
+/** Renders the manual: pages, pictures, examples and the index for the search. It needs no server. */
+public final class Manual {
+    private final ManualSources sources;
+    private final String version;
+    private final List<ManualPage.Group> navigation;
+    private final SortedMap<String, Content> files = new TreeMap<>();
+    private final JsonArray index = new JsonArray();
+
+    /** The paths that need a page. */
+    private final Deque<String> pending = new ArrayDeque<>();
+
+    private Manual(ManualSources sources, String version) {
+        this.sources = sources;
+        this.version = version;
+        this.navigation = Navigation.of(sources);
+    }
+
+    /** All files, by their paths in the manual's folder; {@code index.html} is the README. */
+    public static SortedMap<String, Content> files(ManualSources sources, String version) {
+        return new Manual(sources, version).render();
+    }
+
+    private SortedMap<String, Content> render() {
+        for (String path : sources.paths()) {
+            if (ManualSources.isMarkdown(path)) {
+                pending.add(path);
+            } else {
+                files.put(ManualSources.copy(path), Content.of(sources.bytes(path)));
+            }
+        }
+        while (!pending.isEmpty()) {
+            String path = pending.remove();
+            if (!files.containsKey(sources.page(path))) {
+                addPage(path);
+            }
+        }
+        ManualPage.sharedFiles(index).forEach((name, text) -> files.put(name, Content.of(text)));
+        return files;
+    }
+
+    private void addPage(String path) {
+        String file = sources.page(path);
+        Markdown markdown = new Markdown(sources.markdown(path));
+        List<Section> sections = markdown.sections();
+        String title = sections.isEmpty() ? path : sections.get(0).title();
+        if (ManualSources.isMarkdown(path)) {
+            addToIndex(file, title, sources.isWritten(path), sections);
+        }
+        redirectLinks(markdown, path, ManualPage.root(file));
+        List<SiteView.Link> headings = sections.stream()
+                .filter(section -> section.level() == 2)
+                .map(section -> new SiteView.Link(section.title(), "#" + section.anchor()))
+                .toList();
+        boolean example = sources.isFile(path) && !ManualSources.isMarkdown(path);
+        String download = example ? ManualSources.copy(path) : "";
+        ManualPage page = new ManualPage(
+                version, file, title, navigation, headings, markdown.html(), download);
+        files.put(file, Content.of(page.html()));
+    }
+
+    private void addToIndex(String file, String page, boolean written, List<Section> sections) {
+        for (Section section : sections) {
+            String text =
+                    section.blocks().stream().map(Markdown::text).collect(Collectors.joining(" "));
+            index.addObject()
+                    .put("file", file)
+                    .put("anchor", section.anchor())
+                    .put("page", page)
+                    .put("title", section.title())
+                    .put("written", written)
+                    .put("text", text);
+        }
+    }
+
+    private void redirectLinks(Markdown markdown, String path, String root) {
+        for (Image image : markdown.all(Image.class)) {
+            Target.of(path, image.getDestination())
+                    .ifPresent(target ->
+                            image.setDestination(root + ManualSources.copy(target.path())));
+        }
+        for (Link link : markdown.all(Link.class)) {
+            Target.of(path, link.getDestination())
+                    .ifPresent(target -> redirect(link, target, root));
+        }
+    }
+
+    private void redirect(Link link, Target target, String root) {
+        if (!sources.has(target.path())) {
+            replaceByPath(link, target.path());
+        } else if (ManualSources.isPicture(target.path())) {
+            link.setDestination(root + ManualSources.copy(target.path()));
+        } else {
+            link.setDestination(root + sources.page(target.path()) + target.fragment());
+            pending.add(target.path());
+        }
+    }
+
+    /** The repository has no known address, so readers get the path in it. */
+    private static void replaceByPath(Link link, String path) {
+        while (link.getFirstChild() != null) {
+            link.insertBefore(link.getFirstChild());
+        }
+        link.insertBefore(new Text(" ("));
+        link.insertBefore(new Code(path));
+        link.insertBefore(new Text(" in the repository)"));
+        link.unlink();
+    }
+}

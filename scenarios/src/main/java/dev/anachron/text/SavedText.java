@@ -1,0 +1,95 @@
+package dev.anachron.text;
+
+import dev.anachron.load.yaml.Text;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads a text file that a user named, and explains errors in plain words. */
+public final class SavedText {
+    /** Much more than a scenario may have, so that the loader can report the actual size. */
+    private static final int LARGEST_BYTES = 8_000_000;
+
+    private SavedText() {}
+
+    /**
+     * The text of a file, with a newline at the end of each line.
+     *
+     * @param expected the expected content, for messages
+     */
+    public static String read(String path, String expected) throws UnreadableFileException {
+        try {
+            Path file = Path.of(path);
+            if (Files.isDirectory(file)) {
+                throw new UnreadableFileException(path + " is a folder; expected " + expected);
+            }
+            try (InputStream in = Files.newInputStream(file)) {
+                return read(path, in, expected);
+            }
+        } catch (InvalidPathException e) {
+            throw new UnreadableFileException("'" + path + "' is not a path");
+        } catch (IOException e) {
+            throw new UnreadableFileException(path + ": " + reason(path, e));
+        }
+    }
+
+
+
+    /** Why a file cannot be opened or read, for a message that begins with its path. */
+    public static String reason(String path, IOException failure) {
+        if (failure instanceof NoSuchFileException) {
+            return "there is no such file" + hint(Path.of(path));
+        }
+        return failure instanceof AccessDeniedException
+                ? "may not be read by you"
+                : "cannot be read; expected a file";
+    }
+
+    /**
+     * A hint at a file whose name differs only in upper and lower case, or in an ending that
+     * Windows hides.
+     */
+    private static String hint(Path missing) {
+        String name = String.valueOf(missing.getFileName());
+        Path folder = missing.toAbsolutePath().getParent();
+        String[] found = folder == null ? null : folder.toFile().list();
+        return Stream.of(found == null ? new String[0] : found)
+                .filter(other -> other.equalsIgnoreCase(name)
+                        || other.equalsIgnoreCase(name + ".txt")
+                        || other.equalsIgnoreCase(name.replaceFirst("\\.yaml$", ".yml"))
+                        || other.equalsIgnoreCase(name.replaceFirst("\\.yml$", ".yaml")))
+                .sorted()
+                .findFirst()
+                .map(other -> "; did you mean " + missing.resolveSibling(other) + "?")
+                .orElse("");
+    }
+
+    /** As {@link #read(String, String)}, from a stream such as standard input. */
+    public static String read(String name, InputStream in, String expected)
+            throws IOException, UnreadableFileException {
+        byte[] bytes = in.readNBytes(LARGEST_BYTES + 1);
+        if (bytes.length > LARGEST_BYTES) {
+            throw new UnreadableFileException(
+                    name + " is larger than " + LARGEST_BYTES + " bytes; expected " + expected);
+        }
+        try {
+            Characters characters = new Characters(new ByteArrayInputStream(bytes));
+            StringBuilder text = new StringBuilder(bytes.length);
+            while (characters.peek() != Characters.END) {
+                text.appendCodePoint(characters.read());
+            }
+            return text.toString();
+        } catch (MalformedException e) {
+            throw new UnreadableFileException(
+                    name + ":" + e.line() + ":" + e.column() + ": " + e.what());
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package dev.anachron.run.blame;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.engine.Simulation;
+import dev.anachron.library.Library;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.report.Blame;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Simulated;
+import dev.anachron.run.blame.Counterfactual.Answer;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Scenario.Variant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stores that keep every promise and answer nobody: why, and which fault is to blame. */
+class OutagesTest {
+    private static final String SILENT = """
+            name: silent
+            seed: 3
+            duration: 8s
+            cluster: { protocol: raft, nodes: 3%s }
+            network: { latency: 2ms }
+            clients:
+              - { name: c1, workload: register, rate: 20/s, retry: 200ms }
+            faults:
+              - { at: 1s, transfer: n1 }
+              - { at: 1500ms, for: 20ms, pause: c1 }
+              - { at: 2s, for: 5s, %s }
+            expect: { unavailable-for: "< 2s" }
+            """;
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            | crash: [n1, n2]                      | went to n1 and n2, which were down | no node led
+            | partition: { from: [n2, n3], to: n1 } | AppendReply messages from n2 and n3 | n1, which it asked, waited for a majority
+            | loss: { share: 100%, from: c1 }       | Messages from c1 got through again. | requests from c1 to n1, n2 and n3 were lost
+            , disk: { write: 1ms } | disk: { on: all, slow: 800ms } | to its disk.      | ; n1 needed 801 ms for one write
+            , settings: { separate-heartbeats: true } | disk: { on: n1, stall: true } | for one write to its disk.         | ; n1 needed 4.96 s for one write
+            | pause: all                          | n1, n2 and n3 paused.              | : requests from c1 went to n1, n2 and n3, which were paused
+            | partition: { links: [c1-n1] }       | answered c1                        | : requests from c1 to n1 were lost in the partition
+            , handler-times: { Request: 8ms } | slow: { on: all, times: 100 } | Messages waited at n2 | ; n1 needed 830 ms
+            """)
+    void theStoryNamesTheCause(String settings, String fault, String step, String cause)
+            throws InvalidScenarioException {
+        Judged judged = run(SILENT.formatted(settings == null ? "" : settings, fault));
+        Finding finding = judged.unanswered().get(0);
+        assertThat(finding.promise()).isEqualTo("unavailable-for < 2s");
+        String story = judged.story(finding).stream()
+                .map(one -> one.text())
+                .collect(Collectors.joining("\n"));
+        assertThat(story).contains(step).contains(cause);
+    }
+
+    /** The time before the first election is longer than the limit, too, and needs no fault. */
+    @Test
+    void theFaultThatMadeItMuchWorseIsNamed() throws InvalidScenarioException {
+        Judged judged = run(SILENT.formatted("", "crash: [n1, n2]").replace("< 2s", "< 10ms"));
+        Finding finding = judged.limits().get(0);
+        assertThat(Objects.requireNonNull(Blaming.of(judged, finding).blame()).enough())
+                .containsExactly(List.of(2));
+        Judged told = StoryCauses.of(judged);
+        assertThat(told.story(finding))
+                .anySatisfy(step -> assertThat(step.text()).isEqualTo("n1 and n2 crashed."));
+    }
+
+    /** Neither the hand-over nor the client's short pause matters; the test removes each fault itself. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "crash: [n1, n2]",
+                "partition: { from: [n2, n3], to: n1 }",
+                "loss: { share: 100%, from: c1 }"
+            })
+    void whoIsToBlameIsTheFaultWithoutWhichItDoesNotHappen(String fault)
+            throws InvalidScenarioException {
+        String yaml = SILENT.formatted("", fault);
+        Judged judged = run(yaml);
+        Blame blame = Objects.requireNonNull(
+                Blaming.of(judged, judged.limits().get(0)).blame());
+        List<Integer> needed = new ArrayList<>();
+        for (int number = 1; number <= 3; number++) {
+            if (run(yaml, "faults." + number + "=none").limits().isEmpty()) {
+                needed.add(number - 1);
+            }
+        }
+        assertThat(blame.enough()).isEqualTo(List.of(needed));
+        assertThat(needed).contains(2);
+    }
+
+    /** The pause alone breaks the limit, too, but by an outage that begins when this one is almost over. */
+    @Test
+    void aFaultThatCausesAnotherOutageIsNotTheCauseOfThisOne() throws InvalidScenarioException {
+        Judged told = StoryCauses.of(run("""
+                name: two-outages
+                seed: 6
+                duration: 4s
+                cluster: { protocol: primary-backup, nodes: 3, settings: { replication: sync } }
+                network: { latency: 2ms }
+                clients: [{ name: c1, workload: register, rate: 20/s }]
+                faults: [{ at: 1s, for: 800ms, crash: n3 }, { at: 1600ms, for: 900ms, pause: n2 }]
+                expect: { unavailable-for: "< 300ms" }
+                """));
+        assertThat(told.story(told.limits().get(0)))
+                .last()
+                .extracting(Evidence::text)
+                .isEqualTo("The crash at 1.000 s is enough for it; other faults may be, too.");
+    }
+
+    /** Otherwise the smallest form of an outage would be one request at the end of a run. */
+    @Test
+    void anOutageShrinksToOneWithTheSameCause() throws InvalidScenarioException {
+        Judged crash = run(SILENT.formatted("", "crash: [n1, n2]"));
+        Judged loss = run(SILENT.formatted("", "loss: { share: 100%, from: c1 }"));
+        Counterfactual question = Counterfactual.of(crash.limits().get(0), crash);
+        assertThat(question.of(loss.variant().setup())).isEqualTo(Answer.BROKEN);
+        Counterfactual kind = question.ofTheSameKind(crash);
+        assertThat(kind.of(loss.variant().setup())).isEqualTo(Answer.OTHERWISE);
+        assertThat(kind.of(crash.variant().setup())).isEqualTo(Answer.BROKEN);
+    }
+
+    @Test
+    void aNumberOfElectionsIsBlamedLikeAnyPromise() throws Exception {
+        Scenario scenario = ScenarioLoader.load(new Library().find("one-way-link"), Overrides.NONE)
+                .scenario();
+        Variant variant = scenario.variants().get(1);
+        Judged judged = judge(variant, scenario.seed());
+        Finding elections = judged.limits().get(0);
+        assertThat(elections.promise()).isEqualTo("elections <= 1");
+        assertThat(Objects.requireNonNull(Blaming.of(judged, elections).blame()).enough())
+                .containsExactly(List.of(0));
+    }
+
+    private static Judged run(String yaml, String... sets) throws InvalidScenarioException {
+        Scenario scenario = ScenarioLoader.load(
+                        new Source("silent.yaml", yaml),
+                        new Overrides(List.of(sets), null, List.of()))
+                .scenario();
+        return judge(scenario.variants().get(0), scenario.seed());
+    }
+
+    private static Judged judge(Variant variant, long seed) {
+        return Judgement.check(
+                        List.of(new Simulated(variant, Simulation.run(variant.setup(), seed))))
+                .get(0);
+    }
+}

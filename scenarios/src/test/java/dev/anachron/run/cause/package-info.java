@@ -1,5 +1,0 @@
-/** Known causes are found, and what is shrunk still breaks the same promise. */
-@NullMarked
-package dev.anachron.run.cause;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Everything that can happen is tried, and what is left out makes no difference. */
-@NullMarked
-package dev.anachron.run.explore;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,46 @@
+package dev.anachron.search.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.base.RandomStream;
+import dev.anachron.generated.ScenarioGenerator;
+import dev.anachron.load.Draft;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.run.bounded.Symptom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A hunt takes any scenario, and each finding repeats from its text. {@code -Danachron.hunts=500} tries more of them. */
+class GeneratedHuntsTest {
+
+    static IntStream numbers() {
+        return IntStream.rangeClosed(1, Integer.getInteger("anachron.hunts", 25));
+    }
+
+    @ParameterizedTest(name = "scenario {0}")
+    @MethodSource("numbers")
+    void itsExperimentsAreValidAndItsFindingsRepeat(int number) throws Exception {
+        Draft draft = Draft.of(ScenarioGenerator.numbered(number).yaml());
+        Assumptions.assumeTrue(draft.setup().isPresent());
+        Subject subject = new Subject(draft, Scope.OPEN);
+        RandomStream random = RandomStream.root(number);
+        for (int i = 0; i < 5; i++) {
+            Draft experiment = new FaultSampler(
+                            Stage.draw(subject, random), subject.calibration.vocabulary, random)
+                    .fresh()
+                    .draft(subject);
+            assertThat(experiment.content(1).setup()).isNotNull();
+        }
+        for (Sighting found : new Search(subject, Round.of(1, 0, 3, Long.MAX_VALUE))
+                .run(() -> true, seen -> {})
+                .sightings()) {
+            Scenario again = Draft.of(found.yaml()).load().scenario();
+            Symptom symptom = new Oracle(subject)
+                    .judge(again.variants().get(0).setup(), again.seed(), null)
+                    .symptom();
+            assertThat(symptom).as(found.yaml()).isEqualTo(found.symptom());
+        }
+    }
+}

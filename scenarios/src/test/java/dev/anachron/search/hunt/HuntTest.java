@@ -1,0 +1,258 @@
+package dev.anachron.search.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.load.Draft;
+import dev.anachron.load.section.Catalogues;
+import dev.anachron.protocol.raft.RaftProtocol;
+import dev.anachron.search.shrink.Specimen;
+import dev.anachron.search.parallel.Elsewhere;
+import dev.anachron.search.parallel.Engine;
+import dev.anachron.search.parallel.ThisMachine;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Liveness;
+import dev.anachron.spi.Message;
+import dev.anachron.spi.Node;
+import dev.anachron.spi.NodeContext;
+import dev.anachron.spi.Outbox;
+import dev.anachron.spi.Protocol;
+import dev.anachron.store.TraceStores;
+import dev.anachron.sweep.Design.Part;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A hunt finds mistakes of each kind from a scenario without faults, and none in correct protocols. */
+class HuntTest {
+
+    private static Draft scenario(String protocol, String settings) {
+        return Draft.of("name: t\nduration: 1s\ncluster: { protocol: " + protocol
+                + ", nodes: 5, settings: { " + settings
+                + " } }\nclients: [{ name: c1, workload: register }]");
+    }
+
+    private static Hunt.Result run(Hunt hunt, long runs, Part part, Engine engine, int jobs)
+            throws InterruptedException {
+        return hunt.run(
+                1,
+                new Hunt.Budget(runs, Hunt.Budget.UNLIMITED, part),
+                engine,
+                null,
+                jobs,
+                new Hunt.Watcher() {});
+    }
+
+    private static Hunt.Result run(Draft scenario, Scope scope, long runs)
+            throws InterruptedException {
+        return run(new Hunt(scenario, scope), runs, Part.WHOLE, new ThisMachine(), 2);
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "raft,   vote-without-log-check, leader-completeness",
+        "paxos,  execute-past-gaps,      state-machine-safety",
+        "zab,    acks-without-self,      liveness",
+        "pbft,   believe-one-reply,      linearizable",
+        "gossip, first-value-stays,      convergence"
+    })
+    void aMistakeIsFoundAndItsScenarioShowsIt(String protocol, String bug, String promise)
+            throws Exception {
+        Draft written = scenario(protocol, "bugs: [" + bug + "]");
+        Hunt hunt = new Hunt(written, Scope.OPEN);
+        Sighting found =
+                run(hunt, 1_000, Part.WHOLE, new ThisMachine(), 2).sightings().get(0);
+        assertThat(found.symptom().subject()).isEqualTo(promise);
+        try (TraceStores stores = TraceStores.temporary()) {
+            Draft failing = Draft.of(found.yaml());
+            assertThat(Specimen.of(failing, stores).judged().met())
+                    .as("the failure is expected, and comes")
+                    .isTrue();
+            Setup correct = failing.without("cluster.settings.bugs").setup().orElseThrow();
+            assertThat(new Oracle(new Subject(written, Scope.OPEN))
+                            .judge(correct, Long.parseLong(failing.text("seed")), null)
+                            .symptom())
+                    .as("without the mistake")
+                    .isNull();
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"raft", "paxos", "zab", "pbft", "gossip", "primary-backup"})
+    void aCorrectProtocolRaisesNoAlarm(String protocol) throws Exception {
+        Hunt.Result result = run(scenario(protocol, ""), Scope.OPEN, 60);
+        assertThat(result.sightings()).isEmpty();
+        assertThat(result.tried().runs()).isEqualTo(60);
+        assertThat(result.tried().tested()).containsKey(Scope.LIVENESS);
+        assertThat(result.tried().faults()).containsKeys("crash", "partition", "hold");
+    }
+
+    @Test
+    void theFindingIsTheSameForAnyJobsAndOnOtherMachines() throws Exception {
+        Hunt hunt = new Hunt(scenario("raft", "bugs: [accept-stale-term]"), Scope.OPEN);
+        List<Sighting> alone =
+                run(hunt, 1_000, Part.WHOLE, new ThisMachine(), 1).sightings();
+        assertThat(alone).hasSize(1);
+        assertThat(run(hunt, 1_000, Part.WHOLE, new ThisMachine(), 4).sightings())
+                .isEqualTo(alone);
+        assertThat(run(hunt, 1_000, Part.WHOLE, new Elsewhere(), 2).sightings()).isEqualTo(alone);
+    }
+
+    @Test
+    void partsShareTheRuns() throws Exception {
+        Hunt hunt = new Hunt(scenario("raft", ""), Scope.OPEN);
+        Tried whole = run(hunt, 120, Part.WHOLE, new ThisMachine(), 2).tried();
+        Tried first = run(hunt, 120, new Part(1, 2), new ThisMachine(), 2).tried();
+        Tried second = run(hunt, 120, new Part(2, 2), new ThisMachine(), 2).tried();
+        assertThat(List.of(first.runs(), second.runs())).containsExactly(70L, 50L);
+        assertThat(first.events() + second.events()).isEqualTo(whole.events());
+    }
+
+    @Test
+    void theUserCanNarrowIt() throws Exception {
+        Scope scope = new Scope(
+                List.of(Disruption.PAUSE),
+                List.of(7),
+                List.of("durability"),
+                List.of(),
+                Map.of(),
+                false);
+        Tried tried = run(scenario("raft", ""), scope, 20).tried();
+        assertThat(tried.sizes()).containsExactly(7);
+        assertThat(tried.faults()).containsOnlyKeys("pause");
+        assertThat(tried.tested()).containsOnlyKeys("durability");
+    }
+
+    @Test
+    void settingsChangeOnlyOnRequest() throws Exception {
+        Draft raft = scenario("raft", "");
+        assertThat(run(raft, Scope.of(List.of("linearizable")), 100).sightings())
+                .isEmpty();
+        Scope varying = new Scope(
+                List.of(),
+                List.of(),
+                List.of("linearizable"),
+                List.of(),
+                Map.of("reads", List.of("log", "local")),
+                false);
+        assertThat(run(raft, varying, 1_000).sightings())
+                .singleElement()
+                .satisfies(found -> assertThat(found.yaml()).contains("reads: local"));
+    }
+
+    @Test
+    void onlyBoundsOnBadValuesArePromises() throws Exception {
+        Draft raft = scenario("raft", "")
+                .with(
+                        "expect",
+                        "{ elections: '>= 1', availability: '>= 90%', lost-writes: '= 0' }");
+        assertThat(new Subject(raft, Scope.OPEN).limits)
+                .extracting(Expectation::subject)
+                .containsExactly("lost-writes");
+        Sighting found =
+                run(raft, Scope.of(List.of("availability")), 50).sightings().get(0);
+        assertThat(Draft.of(found.yaml()).text("expect")).contains("< 90%");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"routing: sticky", "sees: [n1]", "optimistic: 1s"})
+    void whatAClientDoesToItselfIsNoFinding(String key) throws Exception {
+        Draft raft = scenario("raft", "")
+                .with("clients", "[{ name: c1, workload: register, " + key + " }]");
+        assertThat(run(raft, Scope.OPEN, 40).sightings()).isEmpty();
+    }
+
+    @Test
+    void aLeaseIsNotBlamedForWrongClocks() {
+        Subject subject = new Subject(scenario("raft", "reads: lease"), Scope.OPEN);
+        Setup drifting = subject.draft
+                .with("faults", "[{ at: 0ms, clock: { on: n1, drift: 50% } }]")
+                .setup()
+                .orElseThrow();
+        assertThat(subject.demands.promises(subject.calm)).contains("linearizable");
+        assertThat(subject.demands.promises(drifting))
+                .contains("election-safety")
+                .doesNotContain("linearizable");
+    }
+
+    @Test
+    void theSymptomsOfOneMistakeAreOneFinding() throws Exception {
+        Scope all = new Scope(List.of(), List.of(), List.of(), List.of(), Map.of(), true);
+        Hunt.Result result = run(scenario("raft", "bugs: [skip-consistency-check]"), all, 100);
+        assertThat(result.sightings()).hasSize(1);
+        assertThat(result.lookalikes())
+                .isNotEmpty()
+                .noneMatch(result.sightings().get(0)::repeats);
+    }
+
+    /** Raft, except that n3 takes no more entries once it has restarted. */
+    private static Protocol deafAfterRestart(boolean deaf) {
+        Protocol raft = new RaftProtocol();
+        return (Protocol) Proxy.newProxyInstance(
+                Protocol.class.getClassLoader(),
+                new Class<?>[] {Protocol.class},
+                (self, method, arguments) -> {
+                    Object result = method.invoke(raft, arguments);
+                    if (result instanceof Node
+                            && deaf
+                            && arguments[0] instanceof NodeContext context
+                            && context.self().name().equals("n3")
+                            && !context.saved().isEmpty()) {
+                        return new Node() {
+                            @Override
+                            public void start(Outbox out) {
+                                out.note(new Fact.Role("follower", 0));
+                            }
+
+                            @Override
+                            public void onMessage(NodeId from, Message message, Outbox out) {}
+                        };
+                    }
+                    return switch (method.getName()) {
+                        case "name" -> "deaf";
+                        case "liveness" -> Liveness.ALL_NODES.catchingUp();
+                        case "opened" -> self;
+                        default -> result;
+                    };
+                });
+    }
+
+    @ParameterizedTest(name = "deaf: {0}")
+    @ValueSource(booleans = {true, false})
+    void aNodeThatDoesNotCatchUpIsAFinding(boolean deaf) throws Exception {
+        Draft written =
+                Draft.of(scenario("deaf", "").yaml(), Catalogues.with(deafAfterRestart(deaf)));
+        Hunt hunt = new Hunt(written, Scope.of(List.of(Scope.LIVENESS)));
+        List<Sighting> found = run(hunt, 60, Part.WHOLE, new ThisMachine(), 2).sightings();
+        assertThat(found).hasSize(deaf ? 1 : 0);
+        for (Sighting lag : found) {
+            assertThat(lag.symptom().reason()).startsWith("n3 has not applied entry");
+            assertThat(lag.yaml()).contains("behind-for");
+            try (TraceStores stores = TraceStores.temporary()) {
+                assertThat(Specimen.of(written.rewritten(lag.yaml()), stores)
+                                .judged()
+                                .met())
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void aClusterWithoutAMajorityHasNotStalled() {
+        Subject subject = new Subject(scenario("raft", ""), Scope.OPEN);
+        Draft crashed = subject.draft
+                .with("duration", "30s")
+                .with("cluster.nodes", "3")
+                .with("faults", "[{ at: 1s, crash: n1 }, { at: 1s, crash: n2 }]");
+        assertThat(new Oracle(subject)
+                        .judge(crashed.setup().orElseThrow(), 1, null)
+                        .symptom())
+                .isNull();
+    }
+}
