@@ -1,7 +1,5 @@
 package dev.anachron.browser;
-import dev.anachron.run.Embedded;
 
-import dev.anachron.run.Shell;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.engine.Simulation;
@@ -20,8 +18,10 @@ import dev.anachron.page.VariantView;
 import dev.anachron.player.FilmJson;
 import dev.anachron.report.Report;
 import dev.anachron.result.ResultJson;
+import dev.anachron.run.Embedded;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
+import dev.anachron.run.Shell;
 import dev.anachron.teach.course.Goal;
 import dev.anachron.teach.course.Solution;
 

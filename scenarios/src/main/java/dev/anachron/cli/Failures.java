@@ -1,28 +1,28 @@
 package dev.anachron.cli;
-import dev.anachron.run.Shell;
-import dev.anachron.run.Version;
+
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Terminal;
-
 import dev.anachron.engine.SimulationException;
 import dev.anachron.export.NotExportableException;
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.histories.IllFormedHistoryException;
 import dev.anachron.library.Library;
-import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.text.Nearest;
 import dev.anachron.load.Problem;
-import dev.anachron.text.UnreadableFileException;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.rewrite.UnsimulatedCallException;
+import dev.anachron.run.Shell;
+import dev.anachron.run.Version;
 import dev.anachron.run.blame.NothingBrokenException;
+import dev.anachron.run.real.RealServersException;
 import dev.anachron.search.explore.UnexplorableException;
 import dev.anachron.search.hunt.UnhuntableException;
-import dev.anachron.run.real.RealServersException;
 import dev.anachron.search.parallel.EngineException;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.UnreadableFileException;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

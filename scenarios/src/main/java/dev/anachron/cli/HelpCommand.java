@@ -1,6 +1,6 @@
 package dev.anachron.cli;
-import dev.anachron.cli.terminal.Exit;
 
+import dev.anachron.cli.terminal.Exit;
 import dev.anachron.text.Nearest;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package dev.anachron.cli;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Exit;
 
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
 import java.io.FileDescriptor;
 import java.io.PrintWriter;
 import java.util.List;
@@ -61,7 +61,6 @@ public final class Main {
         return folder.contains("\ufffd")
                 || Stream.of(args).anyMatch(argument -> argument.contains("\ufffd"));
     }
-
 
     private static String smaller(String[] args) {
         return List.of(args).contains("check")

@@ -1,6 +1,6 @@
 package dev.anachron.cli;
-import dev.anachron.run.Version;
 
+import dev.anachron.run.Version;
 import dev.anachron.teach.manual.Manual;
 import dev.anachron.teach.manual.ManualSources;
 

@@ -1,7 +1,7 @@
 package dev.anachron.cli;
-import dev.anachron.run.Version;
 
 import dev.anachron.library.Library;
+import dev.anachron.run.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

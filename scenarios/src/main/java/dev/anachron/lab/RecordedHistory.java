@@ -1,13 +1,13 @@
 package dev.anachron.lab;
 
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.IllFormedHistoryException;
 import dev.anachron.histories.ReadHistory;
-import dev.anachron.text.Nearest;
+import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.HistoryJudgement;
 import dev.anachron.run.Judgement;
+import dev.anachron.text.Nearest;
 
 import java.nio.file.Path;
 import java.util.List;

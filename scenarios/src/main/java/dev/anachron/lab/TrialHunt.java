@@ -7,12 +7,12 @@ import dev.anachron.report.SearchOutcome;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.run.Runs;
-import dev.anachron.search.shrink.Specimen;
+import dev.anachron.search.hunt.FailedRun;
 import dev.anachron.search.hunt.Hunt;
 import dev.anachron.search.hunt.Scope;
-import dev.anachron.search.hunt.Sighting;
 import dev.anachron.search.hunt.UnhuntableException;
 import dev.anachron.search.parallel.ThisMachine;
+import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design.Part;
 
@@ -37,7 +37,7 @@ record TrialHunt(Draft draft, List<String> promises) {
                     null,
                     new Hunt.Watcher() {});
             if (result.outcome() == SearchOutcome.NOT_MET) {
-                throw new AssertionError(told(hunt, result.sightings().get(0), seed));
+                throw new AssertionError(told(hunt, result.failedRuns().get(0), seed));
             }
             if (result.outcome() == SearchOutcome.UNDECIDED) {
                 throw new AssertionError("The hunt of " + runs + " runs is undecided: "
@@ -51,15 +51,15 @@ record TrialHunt(Draft draft, List<String> promises) {
         }
     }
 
-    private static String told(Hunt hunt, Sighting sighting, long seed) {
+    private static String told(Hunt hunt, FailedRun failedRun, long seed) {
         Draft smallest = hunt.smallest(
-                sighting, Runtime.getRuntime().availableProcessors(), (runs, yaml) -> {});
-        String found = sighting.symptom().title() + " in run " + sighting.run()
+                failedRun, Runtime.getRuntime().availableProcessors(), (runs, yaml) -> {});
+        String found = failedRun.symptom().title() + " in run " + failedRun.run()
                 + " of the hunt with seed " + seed + ".\n";
         try (TraceStores stores = TraceStores.temporary()) {
-            Specimen specimen = hunt.told(sighting, smallest, stores).orElse(null);
+            Specimen specimen = hunt.told(failedRun, smallest, stores).orElse(null);
             if (specimen == null) {
-                return found + sighting.symptom().reason() + "\n" + smallest.yaml();
+                return found + failedRun.symptom().reason() + "\n" + smallest.yaml();
             }
             Path folder = TrialRunner.folder()
                     .resolve(specimen.loaded().scenario().name())

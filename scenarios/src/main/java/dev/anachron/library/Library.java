@@ -1,17 +1,16 @@
 package dev.anachron.library;
-import dev.anachron.text.Resources;
-
-import dev.anachron.load.yaml.SourceFiles;
 
 import dev.anachron.load.Heading;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.text.Nearest;
-import dev.anachron.text.SavedText;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.StoredScenario;
-import dev.anachron.text.UnreadableFileException;
+import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.result.StoredFolders;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.Resources;
+import dev.anachron.text.SavedText;
+import dev.anachron.text.UnreadableFileException;
 
 import java.io.File;
 import java.io.IOException;

@@ -1,10 +1,8 @@
 package dev.anachron.load;
 
-import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.section.ToldReader;
-import dev.anachron.load.variant.WrittenFor;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -13,6 +11,7 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,12 @@
 package dev.anachron.load;
 
+import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.FaultsReader;
-import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
@@ -18,6 +17,7 @@ import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.scenario.Setup;
+import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -93,7 +93,6 @@ public final class Draft {
         return ScenarioLoader.load(
                 new Source("what was found", yaml()), Overrides.NONE, catalogues);
     }
-
 
     /**
      * The nanoseconds of a duration such as {@code 300ms}.

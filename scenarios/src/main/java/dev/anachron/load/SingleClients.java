@@ -3,10 +3,10 @@ package dev.anachron.load;
 import dev.anachron.base.NodeId;
 import dev.anachron.load.section.ClientsReader;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Setup;
+import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.List;

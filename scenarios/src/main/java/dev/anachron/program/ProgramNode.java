@@ -48,7 +48,7 @@ final class ProgramNode implements Node {
     private final boolean logsMessages;
     private final Map<String, NodeId> nodes = new HashMap<>();
     /** Messages of the node to itself, which do not use the network. */
-    private final Deque<Letter> toSelf = new ArrayDeque<>();
+    private final Deque<ProgramMessage> toSelf = new ArrayDeque<>();
 
     private @Nullable Guest program;
     private long wakesAtNanos = Long.MAX_VALUE;
@@ -77,7 +77,7 @@ final class ProgramNode implements Node {
         @Override
         public void describe(Description to) {
             to.word(service);
-            new Letter(String.valueOf(body.text("type")), null, body).describe(to);
+            new ProgramMessage(String.valueOf(body.text("type")), null, body).describe(to);
         }
     }
 
@@ -132,8 +132,8 @@ final class ProgramNode implements Node {
                         + "'; expected clients with workload: " + speech.example());
             }
             tell(run.asks(request), body.put("msg_id", request.serial()), out);
-        } else if (message instanceof Letter letter) {
-            tell(letter.source() == null ? from.name() : letter.source(), letter.body(), out);
+        } else if (message instanceof ProgramMessage written) {
+            tell(written.source() == null ? from.name() : written.source(), written.body(), out);
         } else {
             return; // Maelstrom has no instructions of operators
         }
@@ -258,14 +258,14 @@ final class ProgramNode implements Node {
                     to == null ? "'dest' is missing or no text" : "'type' is missing in 'body'");
         }
         String self = context.self().name();
-        Letter letter =
-                new Letter(type, source == null || source.equals(self) ? null : source, body);
+        ProgramMessage written = new ProgramMessage(
+                type, source == null || source.equals(self) ? null : source, body);
         NodeId node = nodes.get(to);
         if (to.equals(self)) {
             run.sentLocally(1);
-            toSelf.add(letter);
+            toSelf.add(written);
         } else if (node != null) {
-            out.send(node, letter);
+            out.send(node, written);
         } else if (Services.NAMES.contains(to)) {
             run.sentLocally(2);
             serve(to, body, out);
@@ -276,7 +276,7 @@ final class ProgramNode implements Node {
                         + WireValues.shown(line) + "\n  (expected 'init_ok' and 'topology_ok')");
             }
         } else {
-            answer(to, letter, out);
+            answer(to, written, out);
         }
     }
 
@@ -304,17 +304,17 @@ final class ProgramNode implements Node {
                 context.settings().duration(ProgramProtocol.SERVICE_LATENCY));
     }
 
-    private void answer(String client, Letter letter, Outbox out) {
+    private void answer(String client, ProgramMessage written, Outbox out) {
         Request request = run.lastOf(client);
         if (request == null) {
             throw new MisbehavedProgramException(
-                    "the program sends '" + letter.type() + "' to '" + client
+                    "the program sends '" + written.type() + "' to '" + client
                             + "'; expected a node, a client that has asked, or one of "
                             + String.join(", ", Services.NAMES));
         }
-        Long id = letter.body().number("in_reply_to");
+        Long id = written.body().number("in_reply_to");
         if (id == null) {
-            throw new MisbehavedProgramException("the program sends '" + letter.type() + "' to "
+            throw new MisbehavedProgramException("the program sends '" + written.type() + "' to "
                     + client + " without a number in 'in_reply_to'; expected the 'msg_id' of the"
                     + " request, which was " + request.serial());
         }
@@ -322,7 +322,7 @@ final class ProgramNode implements Node {
             return; // the client has given up this request
         }
         run.answered();
-        MaelstromWorkload.End end = speech.end(request.command(), letter.body(), run.names);
+        MaelstromWorkload.End end = speech.end(request.command(), written.body(), run.names);
         if (end instanceof MaelstromWorkload.End.Done done) {
             out.reply(request, request.done(done.value(), Version.NONE, Version.NONE));
         } else if (end instanceof MaelstromWorkload.End.Refused refused) {

@@ -1,7 +1,5 @@
 package dev.anachron.run;
 
-import dev.anachron.run.bounded.Promises;
-
 import dev.anachron.base.Digits;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
@@ -11,7 +9,6 @@ import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.lattice.CheckerRunner;
-import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.measure.FreshReads;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.check.txn.TransactionNumbers;
@@ -23,6 +20,7 @@ import dev.anachron.report.Judged.Met;
 import dev.anachron.report.NoStorms;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Report;
+import dev.anachron.run.bounded.Promises;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Compares;
 import dev.anachron.scenario.Expectation.Near;
@@ -110,7 +108,6 @@ public final class Judgement {
     public static Verdict verdict(String checker, Run run) {
         return Objects.requireNonNull(verdicts(List.of(checker), run).get(checker));
     }
-
 
     /** The verdicts of some checkers in the catalogue, and of those on which they depend. */
     public static Map<String, Verdict> verdicts(List<String> names, Run run) {

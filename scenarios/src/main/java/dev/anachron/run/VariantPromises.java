@@ -1,12 +1,11 @@
 package dev.anachron.run;
 
-import dev.anachron.run.bounded.Assessment;
-import dev.anachron.report.Judged;
-import dev.anachron.engine.SecondLook;
-
 import dev.anachron.engine.Run;
-import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.engine.SecondLook;
+import dev.anachron.report.Judged;
+import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.Promises;
+import dev.anachron.scenario.Scenario.Variant;
 
 /** All promises that apply to a variant, with its measures and expectations. */
 public record VariantPromises(Variant variant) implements Promises {

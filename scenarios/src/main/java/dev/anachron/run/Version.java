@@ -6,12 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.IVersionProvider;
 
 /**
  * Anachron's version, and the commit from which it was built. The build writes both into resources.
  */
-public final class Version  {
+public final class Version {
     /** Read once, since picocli asks for the version of every command. */
     private static final String NUMBER = readNumber();
 
@@ -49,6 +48,4 @@ public final class Version  {
             throw new UncheckedIOException(e);
         }
     }
-
-    
 }

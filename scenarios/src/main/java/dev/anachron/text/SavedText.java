@@ -1,7 +1,5 @@
 package dev.anachron.text;
 
-import dev.anachron.load.yaml.Text;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads a text file that a user named, and explains errors in plain words. */
@@ -40,8 +37,6 @@ public final class SavedText {
             throw new UnreadableFileException(path + ": " + reason(path, e));
         }
     }
-
-
 
     /** Why a file cannot be opened or read, for a message that begins with its path. */
     public static String reason(String path, IOException failure) {

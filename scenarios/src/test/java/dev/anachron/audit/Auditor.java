@@ -1,7 +1,7 @@
 package dev.anachron.audit;
 
+import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.Search;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.explain.Claim;
@@ -102,7 +102,8 @@ final class Auditor {
                             .equals(Ledger.before(trace, old.message())
                                     .of(old.message().to())
                                     .role)
-                    && Search.saysNumber(old.message().message(), old.own().era(), old.epoch());
+                    && DescriptionSearch.saysNumber(
+                            old.message().message(), old.own().era(), old.epoch());
         } else if (step instanceof Step.Taken taken) {
             return isInTrace(taken.noted());
         } else if (step instanceof Step.Holder holder) {

@@ -1,5 +1,4 @@
 package dev.anachron.browser;
-import dev.anachron.run.Embedded;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,13 +22,14 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.result.SiteFolder;
+import dev.anachron.run.Embedded;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Told;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.course.Site;
 import dev.anachron.teach.course.SiteMap;
 import dev.anachron.teach.manual.Manual;
 import dev.anachron.teach.manual.ManualSources;
-import dev.anachron.scenario.Scenario;
-import dev.anachron.scenario.Told;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.anachron.cli;
-import dev.anachron.cli.option.SweepArguments;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.option.SweepArguments;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.check.txn.Transactions;
-import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.IllFormedHistoryException;
+import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.histories.file.StoredTransactions;
 import dev.anachron.histories.file.TransactionFile;

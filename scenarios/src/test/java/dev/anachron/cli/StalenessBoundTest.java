@@ -1,8 +1,8 @@
 package dev.anachron.cli;
-import dev.anachron.cli.terminal.Exit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

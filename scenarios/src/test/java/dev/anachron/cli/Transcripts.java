@@ -1,8 +1,8 @@
 package dev.anachron.cli;
-import dev.anachron.run.Version;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.run.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.anachron.generated;
 
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Lattice;
-import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.IllFormedHistoryException;
+import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;

@@ -1,7 +1,7 @@
 package dev.anachron.histories;
-import dev.anachron.histories.file.HistoryFile;
 
 import dev.anachron.ProblemTable;
+import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.load.Problem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.anachron.histories;
-import dev.anachron.histories.file.JepsenFolder;
-import dev.anachron.histories.file.HistoryFile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.histories.file.HistoryFile;
+import dev.anachron.histories.file.JepsenFolder;
 import dev.anachron.history.History;
 import dev.anachron.run.HistoryJudgement;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.anachron.histories;
-import dev.anachron.histories.format.PlumeHistory;
-import dev.anachron.histories.format.JsonHistory;
-import dev.anachron.histories.event.Findings;
-import dev.anachron.histories.edn.EdnReader;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anachron.histories.edn.EdnReader;
+import dev.anachron.histories.event.Findings;
+import dev.anachron.histories.format.JsonHistory;
+import dev.anachron.histories.format.PlumeHistory;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package dev.anachron.histories;
-import dev.anachron.histories.file.HistoryFile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.histories.file.HistoryFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

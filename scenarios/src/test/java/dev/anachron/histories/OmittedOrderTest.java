@@ -1,11 +1,11 @@
 package dev.anachron.histories;
-import dev.anachron.histories.file.TransactionFile;
-import dev.anachron.histories.file.ReadTransactions;
-import dev.anachron.histories.file.HistoryFile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.histories.file.HistoryFile;
+import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.HistoryJudgement;
 import dev.anachron.run.TransactionJudgement;

@@ -1,7 +1,4 @@
 package dev.anachron.histories;
-import dev.anachron.histories.file.ReadTransactions;
-import dev.anachron.histories.file.HistoryFile;
-import dev.anachron.histories.file.TransactionFile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +7,9 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.txn.Transactions;
+import dev.anachron.histories.file.HistoryFile;
+import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;

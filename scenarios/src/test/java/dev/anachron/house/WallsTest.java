@@ -1,6 +1,7 @@
 package dev.anachron.house;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
@@ -9,9 +10,15 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Problem;
+import dev.anachron.load.Source;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,23 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Who may see whom.
- *
- * <pre>
- *           scenarios (YAML, library, command line)        may see everything
- *           reports   (Run + Verdicts → pages)             sees values only
- * sim-core  ─────────────────────────────────────────────────────────────────
- *    4                        explain                      tells why, from traces and verdicts
- *    3      engine            check.*          protocol.*  three towers that never see each other
- *    2      network  storage  fault  client  workload  trace  history  scenario
- *    1      spi  guest
- *    0      base
- * </pre>
- *
- * The engine knows {@code Node}, never {@code RaftNode}. Checkers know {@code History}, never the
- * engine. Protocols know {@code Outbox}, never the network. They meet only in {@code scenarios}.
- */
+/** Who may see whom: the floors that ARCHITECTURE.md shows. */
 class WallsTest {
     private static final String[] SIM_CORE = packages(
             "base guest spi protocol network storage history trace client workload fault check scenario"
@@ -44,7 +35,7 @@ class WallsTest {
     private static final String[] REPORTS =
             packages("codec report picture player page store result export sweep");
     private static final String[] SCENARIOS = packages(
-            "text load library program maelstrom histories run search lab host rewrite cli browser wasm");
+            "text load library plugin program histories run search teach lab host rewrite cli browser wasm");
 
     private static final JavaClasses HOUSE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -87,6 +78,60 @@ class WallsTest {
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(allowed.toArray(String[]::new))
                 .check(HOUSE);
+    }
+
+    @ParameterizedTest(name = "{0} sees only: {1}")
+    @CsvSource({
+        "text,      text",
+        "rewrite,   rewrite",
+        "wasm,      wasm",
+        "program,   text",
+        "load,      text program",
+        "histories, text load",
+        "library,   text load",
+        "plugin,    text program rewrite",
+        "run,       text program load histories plugin",
+        "search,    text program load plugin run",
+        "teach,     text load plugin run search",
+        "lab,       text program rewrite load histories run search",
+        "browser,   text load run teach",
+        "cli,       text program rewrite load histories library plugin run search teach",
+    })
+    void aFloorOfScenariosSeesOnlyWhatIsBelow(String floor, String seen) {
+        noClasses()
+                .that()
+                .resideInAnyPackage(packages(floor))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(SCENARIOS)
+                        .and(not(resideInAnyPackage(packages(floor + " " + seen)))))
+                .check(HOUSE);
+    }
+
+    @Test
+    void noPackagesOfScenariosFormACycle() {
+        slices().assignedFrom(new PackagesOfScenarios())
+                .should()
+                .beFreeOfCycles()
+                .check(HOUSE);
+    }
+
+    /** The public API keeps the loader's input and errors in its package, so they count as a package of their own. */
+    private static final class PackagesOfScenarios implements SliceAssignment {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            if (belongToAnyOf(Source.class, Problem.class, InvalidScenarioException.class)
+                    .test(type)) {
+                return SliceIdentifier.of("the input and errors of load");
+            }
+            return resideInAnyPackage(SCENARIOS).test(type)
+                    ? SliceIdentifier.of(type.getPackageName())
+                    : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "the packages of scenarios";
+        }
     }
 
     @Test
@@ -133,10 +178,10 @@ class WallsTest {
     void onlyTwoCommandsReachTheManual() {
         noClasses()
                 .that(not(nameMatching(
-                        ".*\\.(run\\.manual\\..*|cli\\.SiteCommand|cli\\.ManualFiles)")))
+                        ".*\\.(teach\\.manual\\..*|cli\\.teach\\.SiteCommand|cli\\.ManualFiles)")))
                 .should()
                 .dependOnClassesThat(
-                        resideInAnyPackage("org.commonmark..", "dev.anachron.run.manual"))
+                        resideInAnyPackage("org.commonmark..", "dev.anachron.teach.manual"))
                 .check(HOUSE);
     }
 
@@ -177,7 +222,7 @@ class WallsTest {
     void onlyTheCommandLineNeedsPicocli() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("dev.anachron.cli")
+                .resideOutsideOfPackage("dev.anachron.cli..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("picocli..")

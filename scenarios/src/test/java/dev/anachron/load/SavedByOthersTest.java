@@ -1,9 +1,9 @@
 package dev.anachron.load;
-import dev.anachron.text.SavedText;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.load.yaml.Names;
+import dev.anachron.text.SavedText;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

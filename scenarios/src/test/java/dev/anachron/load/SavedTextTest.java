@@ -1,12 +1,11 @@
 package dev.anachron.load;
 
-import dev.anachron.load.yaml.SourceFiles;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anachron.load.course.Lab;
 import dev.anachron.load.course.LabReader;
+import dev.anachron.load.yaml.SourceFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,16 +1,14 @@
 package dev.anachron.load;
 
-import dev.anachron.load.systems.ConsistencyKeys;
-
 import dev.anachron.docs.Generated;
-import dev.anachron.load.section.Consistency;
+import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.text.Place;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,21 +1,19 @@
 package dev.anachron.load;
 
-import dev.anachron.load.systems.ConsistencyKeys;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
-import dev.anachron.load.section.Consistency;
+import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.scenario.Setup;
+import dev.anachron.text.Place;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

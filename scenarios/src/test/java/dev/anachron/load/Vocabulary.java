@@ -10,8 +10,8 @@ import dev.anachron.load.section.MessageTypes;
 import dev.anachron.load.section.NetworkReader;
 import dev.anachron.load.section.ScriptReader;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.text.Place;
 import dev.anachron.spi.Protocol;
+import dev.anachron.text.Place;
 
 import java.util.LinkedHashMap;
 import java.util.List;

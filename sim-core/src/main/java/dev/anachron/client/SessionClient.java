@@ -30,8 +30,8 @@ import dev.anachron.spi.SessionMessage.Expired;
 import dev.anachron.spi.SessionMessage.Heard;
 import dev.anachron.spi.SessionMessage.Watch;
 import dev.anachron.spi.Timer;
-import dev.anachron.workload.Hands;
 import dev.anachron.workload.Recipe;
+import dev.anachron.workload.RecipeContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -144,7 +144,7 @@ public final class SessionClient implements Node {
         if (message instanceof Call call && recipe.serves()) {
             out.send(from, new Called(call.number()));
         } else if (message instanceof Called called) {
-            recipe.called(called.number(), from, hands(out));
+            recipe.called(called.number(), from, context(out));
         }
         if (!from.equals(server())) {
             return;
@@ -184,9 +184,9 @@ public final class SessionClient implements Node {
         out.cancelTimer(RETRY_DUE);
         out.setTimer(ALIVE_DUE, timeoutNanos / THIRDS);
         if (first) {
-            recipe.joined(hands(out));
+            recipe.joined(context(out));
         } else {
-            recipe.reconnected(hands(out));
+            recipe.reconnected(context(out));
         }
         askNext(out);
     }
@@ -232,7 +232,7 @@ public final class SessionClient implements Node {
         if (asked.watch()) {
             watches.add(new Watch(asked.key(), children, done.version()));
         }
-        recipe.answered(asked, done.value(), done.version(), hands(out));
+        recipe.answered(asked, done.value(), done.version(), context(out));
     }
 
     private void onChanged(String path, boolean children, Version at, Outbox out) {
@@ -244,7 +244,7 @@ public final class SessionClient implements Node {
                 connections++;
             }
             out.note(new Fact.Informed(path, children, null, at));
-            recipe.told(path, hands(out));
+            recipe.told(path, context(out));
             askNext(out);
         }
     }
@@ -260,7 +260,7 @@ public final class SessionClient implements Node {
         watches.clear();
         link = Link.NONE;
         if (timeoutNanos > 0) { // otherwise it never joined
-            recipe.ended(hands(out));
+            recipe.ended(context(out));
         }
         start(out);
     }
@@ -276,7 +276,7 @@ public final class SessionClient implements Node {
         } else if (timer instanceof AliveDue) {
             onAliveDue(out);
         } else if (timer instanceof Client.WorkDone) {
-            recipe.worked(hands(out));
+            recipe.worked(context(out));
             askNext(out);
         }
     }
@@ -364,7 +364,7 @@ public final class SessionClient implements Node {
 
     private void disconnect(Outbox out) {
         forget(out);
-        recipe.suspended(hands(out));
+        recipe.suspended(context(out));
         server = (server + 1) % settings.sees().size();
         connect(out);
     }
@@ -375,8 +375,8 @@ public final class SessionClient implements Node {
         }
     }
 
-    private Hands hands(Outbox out) {
-        return new Hands() {
+    private RecipeContext context(Outbox out) {
+        return new RecipeContext() {
             @Override
             public String client() {
                 return settings.id().name();

@@ -1,7 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.Search;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
@@ -270,6 +270,6 @@ final class ChangePaths {
     }
 
     private boolean names(Sent sent) {
-        return Search.saysVersion(sent.message(), change.version());
+        return DescriptionSearch.saysVersion(sent.message(), change.version());
     }
 }

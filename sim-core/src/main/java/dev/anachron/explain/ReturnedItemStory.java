@@ -1,8 +1,8 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.Search;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.TraceEvent;
@@ -55,13 +55,13 @@ final class ReturnedItemStory {
                 Long sentNanos = underWay.remove(came.id());
                 if (sentNanos != null
                         && came.atNanos() > removedNanos
-                        && Search.holdsItem(came.message(), item)) {
+                        && DescriptionSearch.holdsItem(came.message(), item)) {
                     first = new Copy.Merged(came.atNanos(), came, sentNanos, item);
                 }
             } else if (event instanceof Sent sent
                     && first != null
                     && sent.from().equals(node)
-                    && Search.holdsItem(sent.message(), item)) {
+                    && DescriptionSearch.holdsItem(sent.message(), item)) {
                 return Optional.of(first);
             }
         }

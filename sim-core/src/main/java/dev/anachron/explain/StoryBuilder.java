@@ -1,7 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.Search;
 import dev.anachron.check.Dossier;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.CausalGraph;
@@ -155,7 +155,8 @@ final class StoryBuilder {
         if (link.input() instanceof Delivered message) {
             Span<Noted> span = timeline().role(message.to(), message.atNanos() - 1);
             if (span != null && span.began().fact() instanceof Fact.Role role) {
-                long epoch = Search.number(message.message(), role.era()).orElse(role.epoch());
+                long epoch = DescriptionSearch.number(message.message(), role.era())
+                        .orElse(role.epoch());
                 if (epoch < role.epoch()) {
                     return Optional.of(new Step.Outdated(message.atNanos(), message, role, epoch));
                 }

@@ -1,7 +1,7 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.Action;
-import dev.anachron.base.Search;
+import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.invariant.Durability;
@@ -152,7 +152,7 @@ final class TransactionStory {
                 .limit(1)
                 .forEach(write -> steps.stream()
                         .filter(step -> progress(step).stage() == Stage.RUNS
-                                && Search.saysKey(progress(step).what(), write.key()))
+                                && DescriptionSearch.saysKey(progress(step).what(), write.key()))
                         .reduce((one, later) -> later)
                         .flatMap(step -> story.timeline().stops().stream()
                                 .filter(stop -> stop.began().node().equals(step.node())

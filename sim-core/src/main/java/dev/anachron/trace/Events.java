@@ -72,7 +72,7 @@ public interface Events extends Iterable<TraceEvent> {
     }
 
     default Stream<TraceEvent> stream() {
-        return new Sequence<>(this).stream();
+        return new IterableCollection<>(this).stream();
     }
 
     /** A view of a list in memory. */

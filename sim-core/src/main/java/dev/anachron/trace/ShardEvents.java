@@ -86,7 +86,7 @@ record ShardEvents(Events whole, Shards shards, Shard shard) implements Events {
     }
 
     private static Stream<Insight> stream(Iterable<Insight> insights) {
-        return new Sequence<>(insights).stream();
+        return new IterableCollection<>(insights).stream();
     }
 
     /** The end of the whole run. */

@@ -10,32 +10,32 @@ import dev.anachron.base.ZnodeRequest;
 /**
  * The workload of a client that has a session with a coordination service, and reacts to what it reads and is told.
  * ZooKeeper calls such a way to use its tree a recipe. Each method is called once something has happened; the recipe
- * acts through {@link Hands}.
+ * acts through {@link RecipeContext}.
  */
 public interface Recipe extends Workload {
     /** A new session has begun; it owns no node yet. */
-    void joined(Hands hands);
+    void joined(RecipeContext context);
 
     /**
      * The session goes on at another server. Everything that was asked and not answered may or may not have happened.
      * Watches are still set.
      */
-    void reconnected(Hands hands);
+    void reconnected(RecipeContext context);
 
     /** A question or change was answered, as of this state. */
-    void answered(ZnodeRequest asked, Value answer, Version changed, Hands hands);
+    void answered(ZnodeRequest asked, Value answer, Version changed, RecipeContext context);
 
     /** A node that the client watches has changed. */
-    void told(String path, Hands hands);
+    void told(String path, RecipeContext context);
 
     /** The connection is lost: until {@link #reconnected} or {@link #ended}, the client can rely on nothing. */
-    default void suspended(Hands hands) {}
+    default void suspended(RecipeContext context) {}
 
     /** The session has ended, and the client's nodes with it. */
-    void ended(Hands hands);
+    void ended(RecipeContext context);
 
     /** The time is over that the recipe wanted to work. */
-    default void worked(Hands hands) {}
+    default void worked(RecipeContext context) {}
 
     /** Whether this client is a server that other clients can call. */
     default boolean serves() {
@@ -43,7 +43,7 @@ public interface Recipe extends Workload {
     }
 
     /** A server has answered the call with this number. */
-    default void called(long number, NodeId server, Hands hands) {}
+    default void called(long number, NodeId server, RecipeContext context) {}
 
     /** The operation that the client wants to do with all this. */
     @Override

@@ -23,7 +23,8 @@ import org.apache.spark.SparkFiles;
  * @param contents the bytes of all their files, by path
  * @param arguments those of a program
  */
-record OwnFiles(List<String> places, Map<String, byte[]> contents, List<String> arguments) implements Serializable {
+record OwnFiles(List<String> places, Map<String, byte[]> contents, List<String> arguments)
+        implements Serializable {
 
     static OwnFiles inUse() {
         List<String> places = new ArrayList<>();

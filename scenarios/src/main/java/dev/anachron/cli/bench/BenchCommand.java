@@ -1,14 +1,14 @@
 package dev.anachron.cli.bench;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.ProgressLine;
-import dev.anachron.run.Version;
 
 import dev.anachron.base.Digits;
+import dev.anachron.cli.bench.SweepTiming.Scaling;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.ProgressLine;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.result.MadeBy;
-import dev.anachron.cli.bench.SweepTiming.Scaling;
+import dev.anachron.run.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

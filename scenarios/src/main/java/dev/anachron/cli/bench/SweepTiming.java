@@ -3,12 +3,12 @@ package dev.anachron.cli.bench;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.search.parallel.Engine.Crew;
+import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.search.sweep.Grid;
 import dev.anachron.search.sweep.Task;
-import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.search.sweep.Trials;
-import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.sweep.RunLine.Ending;
 
 import java.util.Arrays;

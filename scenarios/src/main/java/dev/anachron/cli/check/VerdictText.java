@@ -1,5 +1,4 @@
 package dev.anachron.cli.check;
-import dev.anachron.cli.terminal.Terminal;
 
 import static dev.anachron.check.register.ReadsOfRegisters.notJudged;
 import static dev.anachron.cli.terminal.Layout.padded;
@@ -15,6 +14,7 @@ import dev.anachron.check.lost.NothingLost;
 import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.Transactions;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.histories.Format;
 import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;

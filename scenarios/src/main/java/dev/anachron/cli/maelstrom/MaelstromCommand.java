@@ -1,20 +1,19 @@
 package dev.anachron.cli.maelstrom;
+
 import dev.anachron.cli.option.SweepArguments;
-import dev.anachron.run.Shell;
-import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
-
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.guest.MisbehavedProgramException;
-import dev.anachron.plugin.OwnProtocols;
-import dev.anachron.plugin.UnusableProtocolException;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Problem;
 import dev.anachron.load.maelstrom.MaelstromScenario;
 import dev.anachron.load.maelstrom.TestOptions;
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.plugin.UnusableProtocolException;
 import dev.anachron.program.Program;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.report.Judged;
@@ -25,6 +24,7 @@ import dev.anachron.result.ResultFolder;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
+import dev.anachron.run.Shell;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.store.TraceStores;
 import java.io.IOException;

@@ -1,20 +1,20 @@
 package dev.anachron.cli.maelstrom;
-import dev.anachron.run.Shell;
-import dev.anachron.cli.terminal.Layout;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.run.Transcript;
-import dev.anachron.cli.terminal.Exit;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.measure.StableLatency;
+import dev.anachron.cli.run.Transcript;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.run.Judgement;
+import dev.anachron.run.Shell;
 import dev.anachron.trace.LogLine;
 
 import java.nio.file.Path;

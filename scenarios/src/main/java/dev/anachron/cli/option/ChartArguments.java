@@ -1,7 +1,7 @@
 package dev.anachron.cli.option;
 
-import dev.anachron.text.Nearest;
 import dev.anachron.result.Rendering;
+import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,14 +1,14 @@
 package dev.anachron.cli.option;
-import dev.anachron.run.Shell;
 
 import dev.anachron.check.Checker;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.text.Nearest;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.NoStorms;
+import dev.anachron.run.Shell;
 import dev.anachron.run.blame.NothingBrokenException;
+import dev.anachron.text.Nearest;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,12 +1,8 @@
 package dev.anachron.cli.option;
-import dev.anachron.run.Shell;
-import dev.anachron.run.Version;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Headline;
 
-import dev.anachron.run.Embedded;
+import dev.anachron.cli.terminal.Headline;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.library.Library;
-import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -14,6 +10,10 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.yaml.Tree.Mapping;
+import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.run.Embedded;
+import dev.anachron.run.Shell;
+import dev.anachron.run.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.anachron.cli.option;
 
-import dev.anachron.search.sweep.StoppingRule;
 import dev.anachron.run.bounded.RunLimits;
+import dev.anachron.search.sweep.StoppingRule;
 import dev.anachron.sweep.Design.Part;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package dev.anachron.cli.result;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Exit;
 
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.StoredResult;
 import dev.anachron.result.WholeFile;
 import dev.anachron.run.replay.Comparison;

@@ -1,13 +1,12 @@
 package dev.anachron.cli.result;
-import dev.anachron.cli.terminal.LinesTo;
-import dev.anachron.cli.terminal.Terminal;
+
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
-
+import dev.anachron.cli.terminal.LinesTo;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.Run;
 import dev.anachron.export.Export;
 import dev.anachron.export.Exports;
-import dev.anachron.text.Nearest;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
 import dev.anachron.result.StoredResult;
@@ -15,6 +14,7 @@ import dev.anachron.result.WholeFile;
 import dev.anachron.run.Runs;
 import dev.anachron.run.replay.Rerun;
 import dev.anachron.store.TraceStores;
+import dev.anachron.text.Nearest;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

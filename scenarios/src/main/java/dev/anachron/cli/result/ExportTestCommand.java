@@ -1,7 +1,7 @@
 package dev.anachron.cli.result;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Exit;
 
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.KeptTest;
 import dev.anachron.result.StoredResult;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.anachron.cli.result;
-import dev.anachron.cli.terminal.Terminal;
 
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.TraceLine;
 import dev.anachron.run.replay.TraceDivergence;
 

@@ -1,13 +1,13 @@
 package dev.anachron.cli.result;
-import dev.anachron.cli.terminal.Terminal;
+
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
-import dev.anachron.run.Version;
-
-import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.Loaded;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.JarChecksum;
 import dev.anachron.result.StoredResult;
+import dev.anachron.run.Version;
 import dev.anachron.run.replay.Regression;
 import dev.anachron.run.replay.Replay;
 import java.nio.file.Path;

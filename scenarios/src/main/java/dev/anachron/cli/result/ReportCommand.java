@@ -1,8 +1,8 @@
 package dev.anachron.cli.result;
-import dev.anachron.cli.terminal.Terminal;
+
 import dev.anachron.cli.option.ChartArguments;
 import dev.anachron.cli.terminal.Exit;
-
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.Content;
 import dev.anachron.result.RenderedFiles;
 import dev.anachron.result.ReportJson;

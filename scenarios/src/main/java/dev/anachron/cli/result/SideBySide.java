@@ -1,7 +1,7 @@
 package dev.anachron.cli.result;
+
 import dev.anachron.cli.terminal.Browser;
 import dev.anachron.cli.terminal.Terminal;
-
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.SideBySideView;

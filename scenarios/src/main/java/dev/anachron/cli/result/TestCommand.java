@@ -1,7 +1,7 @@
 package dev.anachron.cli.result;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Exit;
 
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Problem;
@@ -50,7 +50,7 @@ public final class TestCommand implements Callable<Integer> {
      * @param compared the comparisons by variant; empty if it could not be run
      * @param broken the reason why it could not be run; empty if it was
      */
-    record Tried(
+    record TestResult(
             String name,
             Path folder,
             String version,
@@ -71,9 +71,9 @@ public final class TestCommand implements Callable<Integer> {
                     + "/NAME' puts one there");
         }
         TestText text = new TestText(Terminal.of(spec.commandLine()));
-        List<Tried> all = new ArrayList<>();
+        List<TestResult> all = new ArrayList<>();
         for (Path test : tests) {
-            all.add(tried(test));
+            all.add(results(test));
             text.print(all.get(all.size() - 1));
         }
         text.sum(all);
@@ -84,13 +84,13 @@ public final class TestCommand implements Callable<Integer> {
     }
 
     /** Runs a test. If this is impossible, the other tests still run. */
-    private Tried tried(Path test) throws IOException {
+    private TestResult results(Path test) throws IOException {
         String inside = folder.relativize(test).toString();
         String name = inside.isEmpty() ? folder.toString() : inside;
         try {
             KeptTest kept = KeptTest.read(test);
             String version = kept.expected().version();
-            return new Tried(name, test, version, Regression.of(kept), List.of());
+            return new TestResult(name, test, version, Regression.of(kept), List.of());
         } catch (InvalidScenarioException e) {
             return broken(
                     name, test, e.problems().stream().map(Problem::toString).toList());
@@ -99,14 +99,14 @@ public final class TestCommand implements Callable<Integer> {
         }
     }
 
-    private static Tried broken(String name, Path test, List<String> why) {
-        return new Tried(name, test, "", List.of(), why);
+    private static TestResult broken(String name, Path test, List<String> why) {
+        return new TestResult(name, test, "", List.of(), why);
     }
 
-    private static int exit(List<Tried> all) {
-        if (all.stream().anyMatch(tried -> !tried.broken().isEmpty())) {
+    private static int exit(List<TestResult> all) {
+        if (all.stream().anyMatch(results -> !results.broken().isEmpty())) {
             return Exit.USAGE;
         }
-        return all.stream().allMatch(Tried::same) ? Exit.OK : Exit.NOT_MET;
+        return all.stream().allMatch(TestResult::same) ? Exit.OK : Exit.NOT_MET;
     }
 }

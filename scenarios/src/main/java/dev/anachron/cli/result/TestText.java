@@ -1,14 +1,14 @@
 package dev.anachron.cli.result;
-import dev.anachron.run.Shell;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.run.Version;
 
-import dev.anachron.cli.result.TestCommand.Tried;
+import dev.anachron.cli.result.TestCommand.TestResult;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.JUnitXml.Outcome;
 import dev.anachron.result.JUnitXml.Suite;
 import dev.anachron.result.JUnitXml.Test;
 import dev.anachron.result.TraceLine;
 import dev.anachron.run.Judgement;
+import dev.anachron.run.Shell;
+import dev.anachron.run.Version;
 import dev.anachron.run.replay.Regression.Changed;
 import dev.anachron.run.replay.Regression.Compared;
 
@@ -24,25 +24,26 @@ final class TestText {
         this.terminal = terminal;
     }
 
-    void print(Tried tried) {
-        if (tried.same()) {
-            line(terminal.good("same") + "     " + tried.name());
+    void print(TestResult results) {
+        if (results.same()) {
+            line(terminal.good("same") + "     " + results.name());
             return;
         }
-        String word = tried.broken().isEmpty() ? "differs  " : "broken   ";
-        line(terminal.bad(word.strip()) + word.substring(word.strip().length()) + tried.name());
-        tried.broken().forEach(problem -> line("  " + problem));
-        for (Compared one : tried.compared()) {
+        String word = results.broken().isEmpty() ? "differs  " : "broken   ";
+        line(terminal.bad(word.strip()) + word.substring(word.strip().length()) + results.name());
+        results.broken().forEach(problem -> line("  " + problem));
+        for (Compared one : results.compared()) {
             if (!one.same()) {
                 print(one);
             }
         }
-        if (tried.broken().isEmpty()) {
-            if (!tried.version().equals(Version.text())) {
-                line("  Anachron " + tried.version() + " kept it, this is " + Version.text() + ".");
+        if (results.broken().isEmpty()) {
+            if (!results.version().equals(Version.text())) {
+                line("  Anachron " + results.version() + " kept it, this is " + Version.text()
+                        + ".");
             }
             line("  If that is as it should be, keep what comes out now:");
-            Path folder = tried.folder();
+            Path folder = results.folder();
             line("    anachron run "
                     + Shell.quoted(folder.resolve("scenario.yaml").toString())
                     + " --no-report --out RESULT");
@@ -89,29 +90,29 @@ final class TestText {
                 + Judgement.word(changed.now()) + reason;
     }
 
-    void sum(List<Tried> all) {
-        long same = all.stream().filter(Tried::same).count();
+    void sum(List<TestResult> all) {
+        long same = all.stream().filter(TestResult::same).count();
         line((all.size() == 1 ? "1 test" : all.size() + " tests") + ", " + same + " the same");
     }
 
     /**
      * One suite per test. For each variant it has a test for the events and one for each verdict.
      */
-    static List<Suite> suites(List<Tried> all) {
+    static List<Suite> suites(List<TestResult> all) {
         return all.stream()
-                .map(tried -> new Suite(
-                        tried.name(),
-                        tried.name().replace('/', '.').replace('\\', '.'),
-                        tests(tried)))
+                .map(results -> new Suite(
+                        results.name(),
+                        results.name().replace('/', '.').replace('\\', '.'),
+                        tests(results)))
                 .toList();
     }
 
-    private static List<Test> tests(Tried tried) {
-        if (!tried.broken().isEmpty()) {
-            return List.of(new Test("can be run", Outcome.ERROR, "", tried.broken()));
+    private static List<Test> tests(TestResult results) {
+        if (!results.broken().isEmpty()) {
+            return List.of(new Test("can be run", Outcome.ERROR, "", results.broken()));
         }
         List<Test> tests = new ArrayList<>();
-        for (Compared one : tried.compared()) {
+        for (Compared one : results.compared()) {
             String events = one.variant() + ": the same events";
             tests.add(
                     one.run()

@@ -1,9 +1,8 @@
 package dev.anachron.cli.result;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Headline;
-import dev.anachron.run.Version;
 
 import dev.anachron.check.Verdict;
+import dev.anachron.cli.terminal.Headline;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
@@ -13,6 +12,7 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
+import dev.anachron.run.Version;
 import dev.anachron.run.replay.Twin;
 import dev.anachron.run.replay.Twin.Effect;
 import java.util.ArrayList;

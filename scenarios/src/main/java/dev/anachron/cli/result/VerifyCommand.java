@@ -1,9 +1,9 @@
 package dev.anachron.cli.result;
-import dev.anachron.cli.terminal.Terminal;
+
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
-
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.Loaded;
 import dev.anachron.result.TraceLine;
 import dev.anachron.run.replay.FreshRun;

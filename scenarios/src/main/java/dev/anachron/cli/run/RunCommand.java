@@ -1,19 +1,17 @@
 package dev.anachron.cli.run;
-import dev.anachron.cli.terminal.Browser;
+
 import dev.anachron.cli.option.ChartArguments;
-import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.option.ScenarioArguments;
-import dev.anachron.run.Version;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Browser;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
-
-import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
-import dev.anachron.text.Nearest;
 import dev.anachron.picture.render.Pictures;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
@@ -23,10 +21,12 @@ import dev.anachron.result.ResultJson;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
+import dev.anachron.run.Version;
 import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.Missing;
 import dev.anachron.search.odds.ResampledRuns;
 import dev.anachron.store.TraceStores;
+import dev.anachron.text.Nearest;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,11 +1,10 @@
 package dev.anachron.cli.run;
-import dev.anachron.cli.terminal.Layout;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Browser;
-import dev.anachron.run.Version;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.cli.terminal.Browser;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -20,6 +19,7 @@ import dev.anachron.result.HistoryFolder;
 import dev.anachron.result.RealFiles;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.run.Runs;
+import dev.anachron.run.Version;
 import dev.anachron.run.real.RealModule;
 import dev.anachron.run.real.RealServers;
 import dev.anachron.run.real.RealServersException;

@@ -1,8 +1,8 @@
 package dev.anachron.cli.run;
-import dev.anachron.cli.terminal.Layout;
-import dev.anachron.cli.terminal.Terminal;
 
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.page.Reply;
 import dev.anachron.page.ReportSummary;
 import dev.anachron.page.ReportSummary.Story;

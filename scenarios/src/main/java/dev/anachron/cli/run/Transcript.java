@@ -1,6 +1,4 @@
 package dev.anachron.cli.run;
-import dev.anachron.cli.terminal.Layout;
-import dev.anachron.cli.terminal.Terminal;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
@@ -10,6 +8,8 @@ import dev.anachron.check.measure.FreshReads;
 import dev.anachron.check.measure.WriteOutage;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
 import dev.anachron.page.ReportSummary.Story;
@@ -50,7 +50,7 @@ public final class Transcript {
     private final Layout layout;
 
     /** A line with a word in the left column. */
-    record Field(String name, String text) {}
+    public record Field(String name, String text) {}
 
     public Transcript(Terminal terminal, Layout layout) {
         this.terminal = terminal;

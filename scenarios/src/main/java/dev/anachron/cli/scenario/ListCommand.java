@@ -1,16 +1,16 @@
 package dev.anachron.cli.scenario;
+
+import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Exit;
-
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
+import dev.anachron.library.CatalogueSearch;
 import dev.anachron.library.Library;
-import dev.anachron.library.Search;
 import dev.anachron.load.Heading;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.text.Nearest;
 import dev.anachron.teach.course.Courses;
+import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -48,7 +48,7 @@ public final class ListCommand implements Callable<Integer> {
         List<Heading> all = library.headings();
         List<Heading> tagged = tagged(all);
         String query = String.join(" ", words);
-        List<Heading> found = Search.find(query, tagged);
+        List<Heading> found = CatalogueSearch.find(query, tagged);
         Terminal terminal = Terminal.of(spec.commandLine());
         if (tag != null && tagged.isEmpty()) {
             terminal.err().println("no scenario has the tag " + hinted(tag.strip(), all));

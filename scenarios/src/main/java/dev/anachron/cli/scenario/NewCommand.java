@@ -1,14 +1,14 @@
 package dev.anachron.cli.scenario;
-import dev.anachron.run.Shell;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Exit;
-import dev.anachron.run.Version;
 
-import dev.anachron.text.Nearest;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.document.ScenarioSchema;
 import dev.anachron.page.Installation;
 import dev.anachron.protocol.Protocols;
 import dev.anachron.result.CannotWriteException;
+import dev.anachron.run.Shell;
+import dev.anachron.run.Version;
+import dev.anachron.text.Nearest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

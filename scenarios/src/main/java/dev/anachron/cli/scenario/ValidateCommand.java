@@ -1,6 +1,6 @@
 package dev.anachron.cli.scenario;
-import dev.anachron.cli.terminal.Exit;
 
+import dev.anachron.cli.terminal.Exit;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;

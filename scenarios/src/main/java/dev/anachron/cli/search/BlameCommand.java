@@ -1,11 +1,10 @@
 package dev.anachron.cli.search;
-import dev.anachron.run.Shell;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.option.ScenarioArguments;
-import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.option.PromiseArgument;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.cli.option.PromiseArgument;
+import dev.anachron.cli.option.ScenarioArguments;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.load.Loaded;
 import dev.anachron.report.Blame;
@@ -15,6 +14,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Missed;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Runs;
+import dev.anachron.run.Shell;
 import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.Missing;
 import dev.anachron.store.TraceStores;

@@ -1,13 +1,11 @@
 package dev.anachron.cli.search;
-import dev.anachron.run.Shell;
-import dev.anachron.run.Version;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.option.ScenarioArguments;
-import dev.anachron.cli.terminal.Exit;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
+import dev.anachron.cli.option.ScenarioArguments;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.load.Draft;
@@ -16,14 +14,16 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.result.MadeBy;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
-import dev.anachron.search.shrink.Shrink;
-import dev.anachron.search.shrink.Specimen;
+import dev.anachron.run.Shell;
+import dev.anachron.run.Version;
 import dev.anachron.search.explore.Bounds;
 import dev.anachron.search.explore.Bounds.Order;
 import dev.anachron.search.explore.Counterexample;
 import dev.anachron.search.explore.Explored;
 import dev.anachron.search.explore.Explorer;
-import dev.anachron.search.explore.Stage;
+import dev.anachron.search.explore.VersionMix;
+import dev.anachron.search.shrink.Shrink;
+import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,7 +133,7 @@ public final class ExploreCommand implements Callable<Integer> {
     CommandSpec spec;
 
     /** The step of a rolling upgrade that was explored last; null if there is none. */
-    private @Nullable Stage stage;
+    private @Nullable VersionMix mix;
 
     @Override
     public Integer call() throws Exception {
@@ -150,12 +150,12 @@ public final class ExploreCommand implements Callable<Integer> {
         }
         Explored explored = null;
         Explored undecided = null;
-        Stage doubtful = null;
-        for (Stage step : stages(loaded)) {
+        VersionMix doubtful = null;
+        for (VersionMix step : mixes(loaded)) {
             if (explored != null && !json) {
                 tell(explored, variant(loaded));
             }
-            stage = step;
+            mix = step;
             explored = explored(step.yaml());
             if (explored.end() == Explored.End.BROKEN) {
                 break;
@@ -170,7 +170,7 @@ public final class ExploreCommand implements Callable<Integer> {
         }
         if (json && undecided != null && explored.end() == Explored.End.COMPLETE) {
             explored = undecided; // the result says no more than its least certain step
-            stage = doubtful;
+            mix = doubtful;
         }
         Counterexample found = explored.counterexample();
         Specimen specimen = found == null ? null : specimen(found, name(loaded));
@@ -196,8 +196,8 @@ public final class ExploreCommand implements Callable<Integer> {
     }
 
     /** The steps of a rolling upgrade; empty if there is none, or if the search begins later. */
-    private List<Stage> stages(Loaded loaded) {
-        return after == 0 ? Stage.of(yaml(loaded)) : List.of();
+    private List<VersionMix> mixes(Loaded loaded) {
+        return after == 0 ? VersionMix.of(yaml(loaded)) : List.of();
     }
 
     private static String yaml(Loaded loaded) {
@@ -252,7 +252,7 @@ public final class ExploreCommand implements Callable<Integer> {
         line(terminal().bold(variant) + ", everything that can happen with at most "
                 + count(timeouts, "timeout") + " and " + count(crashes, "crash")
                 + (after == 0 ? "" : " after " + SimTime.span(after))
-                + (stage == null ? "" : " " + stage.text()) + ":");
+                + (mix == null ? "" : " " + mix.text()) + ":");
         String met = count(explored.states(), "state") + ", up to "
                 + count(explored.depth(), "step") + " from the first";
         line(
@@ -324,10 +324,10 @@ public final class ExploreCommand implements Callable<Integer> {
             node.put("afterMillis", Digits.millis(command.after));
             node.put("timeouts", command.timeouts);
             node.put("crashes", command.crashes);
-            Stage stage = command.stage;
-            if (stage != null) {
-                JsonArray upgraded = node.put("version", stage.version()).putArray("upgraded");
-                stage.upgraded().forEach(one -> upgraded.add(one.name()));
+            VersionMix mix = command.mix;
+            if (mix != null) {
+                JsonArray upgraded = node.put("version", mix.version()).putArray("upgraded");
+                mix.upgraded().forEach(one -> upgraded.add(one.name()));
             }
             node.put("end", explored.end().name().toLowerCase(Locale.ROOT));
             node.put("states", explored.states());

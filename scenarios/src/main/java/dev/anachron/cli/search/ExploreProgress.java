@@ -1,7 +1,7 @@
 package dev.anachron.cli.search;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.ProgressLine;
 
+import dev.anachron.cli.terminal.ProgressLine;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.search.explore.Explorer;
 
 import java.util.Locale;

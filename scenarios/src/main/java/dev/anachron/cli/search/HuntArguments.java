@@ -1,8 +1,7 @@
 package dev.anachron.cli.search;
-import dev.anachron.cli.option.SweepArguments;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.text.Nearest;
+import dev.anachron.cli.option.SweepArguments;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.search.hunt.Disruption;
@@ -10,6 +9,7 @@ import dev.anachron.search.hunt.Hunt;
 import dev.anachron.search.hunt.Scope;
 import dev.anachron.spi.Spelling;
 import dev.anachron.sweep.Design.Part;
+import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,23 +1,23 @@
 package dev.anachron.cli.search;
-import dev.anachron.run.Shell;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.option.ScenarioArguments;
-import dev.anachron.cli.option.EngineArguments;
-import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.option.SweepArguments;
 
-import dev.anachron.plugin.OwnProtocols;
+import dev.anachron.cli.option.EngineArguments;
+import dev.anachron.cli.option.ScenarioArguments;
+import dev.anachron.cli.option.SweepArguments;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
+import dev.anachron.run.Shell;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.search.hunt.FailedRun;
+import dev.anachron.search.hunt.Hunt;
 import dev.anachron.search.shrink.Shrink;
 import dev.anachron.search.shrink.Specimen;
-import dev.anachron.search.hunt.Hunt;
-import dev.anachron.search.hunt.Sighting;
-import dev.anachron.scenario.Scenario;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design.Part;
 import java.io.IOException;
@@ -135,40 +135,40 @@ public final class HuntCommand implements Callable<Integer> {
                 new HuntProgress(terminal(), budget, folder(root, scenario, variant, 1))) {
             Hunt.Result result = hunt.run(
                     scenario.seed(), budget, machines.engine, machines.master, jobs, progress);
-            List<Sighting> all = Stream.concat(
-                            result.sightings().stream(), result.lookalikes().stream())
+            List<FailedRun> all = Stream.concat(
+                            result.failedRuns().stream(), result.lookalikes().stream())
                     .toList();
             progress.found(all);
             if (all.isEmpty() || hunting.all) {
-                text.tried(result.tried(), result.sightings().size());
+                text.statistics(result.statistics(), result.failedRuns().size());
             }
             if (result.outcome() == SearchOutcome.UNDECIDED) {
                 text.undecided(result.doubts());
             }
-            List<Sighting> reported = new ArrayList<>();
-            for (Sighting sighting : all) {
-                boolean lookalike = result.lookalikes().contains(sighting);
+            List<FailedRun> reported = new ArrayList<>();
+            for (FailedRun failedRun : all) {
+                boolean lookalike = result.lookalikes().contains(failedRun);
                 if (!lookalike) {
-                    text.found(sighting);
+                    text.found(failedRun);
                 }
-                Draft smallest = lookalike && reported.stream().anyMatch(sighting::repeats)
+                Draft smallest = lookalike && reported.stream().anyMatch(failedRun::repeats)
                         ? null
-                        : smallest(hunt, sighting, progress);
+                        : smallest(hunt, failedRun, progress);
                 // Its other kinds of faults may prove needless.
                 if (smallest == null
                         || (lookalike
                                 && reported.stream()
-                                        .anyMatch(sighting.reducedTo(smallest)::repeats))) {
-                    progress.written(sighting);
+                                        .anyMatch(failedRun.reducedTo(smallest)::repeats))) {
+                    progress.written(failedRun);
                     continue;
                 }
                 if (lookalike) {
-                    text.foundAgain(sighting);
+                    text.foundAgain(failedRun);
                 }
-                reported.add(sighting.reducedTo(smallest));
+                reported.add(failedRun.reducedTo(smallest));
                 report(
                         hunt,
-                        sighting,
+                        failedRun,
                         smallest,
                         folder(root, scenario, variant, reported.size()),
                         progress,
@@ -183,32 +183,32 @@ public final class HuntCommand implements Callable<Integer> {
         }
     }
 
-    private Draft smallest(Hunt hunt, Sighting sighting, HuntProgress progress) {
+    private Draft smallest(Hunt hunt, FailedRun failedRun, HuntProgress progress) {
         return hunt.smallest(
-                sighting,
+                failedRun,
                 jobs == null ? Runtime.getRuntime().availableProcessors() : jobs,
-                (runs, yaml) -> progress.shrunk(sighting, runs, yaml));
+                (runs, yaml) -> progress.shrunk(failedRun, runs, yaml));
     }
 
     private void report(
             Hunt hunt,
-            Sighting sighting,
+            FailedRun failedRun,
             Draft smallest,
             Path folder,
             HuntProgress progress,
             HuntText text)
             throws Exception {
         try (TraceStores stores = TraceStores.temporary()) {
-            Optional<Specimen> told = hunt.told(sighting, smallest, stores);
+            Optional<Specimen> told = hunt.told(failedRun, smallest, stores);
             if (told.isPresent()) {
                 told.get().write(folder, Rendering.USUAL, Shell.found(folder));
-                progress.written(sighting);
+                progress.written(failedRun);
                 text.smallest(told.get(), folder);
             } else {
                 Path file = Path.of(folder + ".yaml");
                 HuntProgress.write(file, smallest.yaml());
-                progress.written(sighting);
-                text.aborted(sighting, file);
+                progress.written(failedRun);
+                text.aborted(failedRun, file);
             }
         }
     }

@@ -1,14 +1,14 @@
 package dev.anachron.cli.search;
-import dev.anachron.cli.terminal.ProgressLine;
-import dev.anachron.cli.terminal.Terminal;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.cli.terminal.ProgressLine;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
 import dev.anachron.result.WholeFile;
+import dev.anachron.search.hunt.FailedRun;
 import dev.anachron.search.hunt.Hunt;
-import dev.anachron.search.hunt.Sighting;
-import dev.anachron.search.hunt.Tried;
+import dev.anachron.search.hunt.HuntStatistics;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
     private final long begunNanos = System.nanoTime();
 
     /** The findings that are in no result yet. */
-    private final Map<Sighting, Supplier<String>> unwritten = new LinkedHashMap<>();
+    private final Map<FailedRun, Supplier<String>> unwritten = new LinkedHashMap<>();
 
     private long shownNanos = begunNanos;
     private long started;
@@ -61,16 +61,16 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
     }
 
     @Override
-    public synchronized void seen(Sighting sighting) {
-        if (searches && unwritten.keySet().stream().noneMatch(sighting::sharesCauseWith)) {
-            unwritten.put(sighting, sighting::yaml);
+    public synchronized void seen(FailedRun failedRun) {
+        if (searches && unwritten.keySet().stream().noneMatch(failedRun::sharesCauseWith)) {
+            unwritten.put(failedRun, failedRun::yaml);
         }
     }
 
     @Override
-    public synchronized void counted(Tried tried, List<Sighting> found) {
-        counted = tried.runs();
-        states = tried.states();
+    public synchronized void counted(HuntStatistics statistics, List<FailedRun> found) {
+        counted = statistics.runs();
+        states = statistics.states();
         findings = found.size();
         found.forEach(this::seen);
         showSearch();
@@ -105,23 +105,23 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
     }
 
     /** The search has ended with these findings. */
-    synchronized void found(List<Sighting> sightings) {
+    synchronized void found(List<FailedRun> failedRuns) {
         searches = false;
         unwritten.clear();
-        sightings.forEach(sighting -> unwritten.put(sighting, sighting::yaml));
+        failedRuns.forEach(failedRun -> unwritten.put(failedRun, failedRun::yaml));
         erase();
     }
 
-    synchronized void shrunk(Sighting sighting, int runs, Supplier<String> yaml) {
-        unwritten.put(sighting, yaml);
+    synchronized void shrunk(FailedRun failedRun, int runs, Supplier<String> yaml) {
+        unwritten.put(failedRun, yaml);
         show(
                 1,
                 () -> runs + " smaller scenarios tried, the smallest has "
                         + yaml.get().lines().count() + " lines");
     }
 
-    synchronized void written(Sighting sighting) {
-        unwritten.remove(sighting);
+    synchronized void written(FailedRun failedRun) {
+        unwritten.remove(failedRun);
         erase();
     }
 
@@ -139,7 +139,7 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
                         + (budget.part().of() > 1 ? " of this part" : "")
                         + (unwritten.isEmpty() ? ", with no finding to keep." : "."));
         int number = 0;
-        for (Map.Entry<Sighting, Supplier<String>> finding : unwritten.entrySet()) {
+        for (Map.Entry<FailedRun, Supplier<String>> finding : unwritten.entrySet()) {
             Path file = folder.resolveSibling(
                     folder.getFileName() + (++number == 1 ? "" : "-" + number) + ".yaml");
             try {

@@ -1,14 +1,14 @@
 package dev.anachron.cli.search;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Layout;
 
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.report.Doubt;
-import dev.anachron.search.shrink.Specimen;
-import dev.anachron.search.hunt.Hunt;
-import dev.anachron.search.hunt.Sighting;
-import dev.anachron.search.hunt.Tried;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
+import dev.anachron.search.hunt.FailedRun;
+import dev.anachron.search.hunt.Hunt;
+import dev.anachron.search.hunt.HuntStatistics;
+import dev.anachron.search.shrink.Specimen;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -51,38 +51,39 @@ record HuntText(Terminal terminal) {
         terminal.out().println(folder + " is from an earlier hunt.");
     }
 
-    void tried(Tried tried, int findings) {
+    void statistics(HuntStatistics statistics, int findings) {
         line((findings == 0 ? "No finding" : findings == 1 ? "1 finding" : findings + " findings")
-                + " in " + count(tried.runs()) + (tried.runs() == 1 ? " run." : " runs.")
-                + (findings == 0 && tried.runs() < FEW_RUNS
+                + " in " + count(statistics.runs()) + (statistics.runs() == 1 ? " run." : " runs.")
+                + (findings == 0 && statistics.runs() < FEW_RUNS
                         ? " That says little: many mistakes take thousands."
                         : ""));
-        if (tried.runs() == 0) {
+        if (statistics.runs() == 0) {
             return;
         }
         field(
                 "nodes",
-                tried.sizes().stream().map(String::valueOf).collect(Collectors.joining(", ")));
+                statistics.sizes().stream().map(String::valueOf).collect(Collectors.joining(", ")));
         field(
                 "faults",
-                tried.faults().isEmpty()
-                        ? (tried.undecided() > 0
+                statistics.faults().isEmpty()
+                        ? (statistics.undecided() > 0
                                 ? "none had an effect in a run that ended"
                                 : "none had an effect")
-                        : counts(tried.faults()));
+                        : counts(statistics.faults()));
         field(
                 "covered",
-                count(tried.states()) + " states of the cluster, " + count(tried.operations())
-                        + " operations, " + count(tried.events()) + " events");
+                count(statistics.states()) + " states of the cluster, "
+                        + count(statistics.operations()) + " operations, "
+                        + count(statistics.events()) + " events");
         field(
                 "tested",
-                tried.tested().isEmpty()
+                statistics.tested().isEmpty()
                         ? "nothing"
-                        : "in so many runs: " + counts(tried.tested()));
-        if (tried.undecided() > 0) {
+                        : "in so many runs: " + counts(statistics.tested()));
+        if (statistics.undecided() > 0) {
             field(
                     "undecided",
-                    count(tried.undecided())
+                    count(statistics.undecided())
                             + " runs were too long, too hard for a checker, or ended by an exception");
         }
     }
@@ -91,15 +92,17 @@ record HuntText(Terminal terminal) {
         line(terminal.doubtful("Undecided") + ": " + Doubt.joined(doubts) + ".");
     }
 
-    void found(Sighting sighting) {
+    void found(FailedRun failedRun) {
         line("");
-        line("Found in run " + count(sighting.run()) + ": " + sighting.symptom().title() + ".");
+        line("Found in run " + count(failedRun.run()) + ": "
+                + failedRun.symptom().title() + ".");
         terminal.out().flush();
     }
 
-    void foundAgain(Sighting sighting) {
+    void foundAgain(FailedRun failedRun) {
         line("");
-        line("Also in run " + count(sighting.run()) + ": " + sighting.symptom().title() + ".");
+        line("Also in run " + count(failedRun.run()) + ": "
+                + failedRun.symptom().title() + ".");
         line(
                 "It differs from the findings above in its kinds of faults or its damage, so it may have another cause.");
     }
@@ -113,8 +116,8 @@ record HuntText(Terminal terminal) {
         terminal.out().println("Report: " + folder.resolve("report.html"));
     }
 
-    void aborted(Sighting sighting, Path file) {
-        line(Terminal.harmless(sighting.symptom().reason()));
+    void aborted(FailedRun failedRun, Path file) {
+        line(Terminal.harmless(failedRun.symptom().reason()));
         terminal.out().println("Such a run has no page. Its scenario: " + file);
     }
 

@@ -1,6 +1,6 @@
 package dev.anachron.cli.search;
-import dev.anachron.cli.terminal.Terminal;
 
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.search.sweep.Merge;
 import dev.anachron.sweep.Summary;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.anachron.cli.search;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.option.ScenarioArguments;
-import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.option.PromiseArgument;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+import dev.anachron.cli.option.PromiseArgument;
+import dev.anachron.cli.option.ScenarioArguments;
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.Loaded;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Png;

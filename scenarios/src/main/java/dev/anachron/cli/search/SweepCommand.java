@@ -1,15 +1,15 @@
 package dev.anachron.cli.search;
-import dev.anachron.run.Shell;
-import dev.anachron.cli.terminal.Terminal;
+
 import dev.anachron.cli.option.EngineArguments;
 import dev.anachron.cli.option.SweepArguments;
-import dev.anachron.run.Version;
-
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.library.Library;
-import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.load.Source;
 import dev.anachron.load.StoredScenario;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.result.SweepFolder;
+import dev.anachron.run.Shell;
+import dev.anachron.run.Version;
 import dev.anachron.search.parallel.Engine.Crew;
 import dev.anachron.search.sweep.Grid;
 import dev.anachron.search.sweep.Plan;

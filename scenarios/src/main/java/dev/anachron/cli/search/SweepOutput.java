@@ -1,7 +1,7 @@
 package dev.anachron.cli.search;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Exit;
 
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.SweepJson;
 import dev.anachron.result.WholeFile;

@@ -1,7 +1,7 @@
 package dev.anachron.cli.search;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.ProgressLine;
 
+import dev.anachron.cli.terminal.ProgressLine;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.search.sweep.Sweep;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Tally;

@@ -1,9 +1,9 @@
 package dev.anachron.cli.search;
-import dev.anachron.cli.terminal.Layout;
-import dev.anachron.cli.terminal.Terminal;
 
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.txn.Isolation;
+import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.page.SweepView;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.sweep.Summary;

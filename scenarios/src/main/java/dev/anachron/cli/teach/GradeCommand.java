@@ -1,7 +1,7 @@
 package dev.anachron.cli.teach;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.Exit;
 
+import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.course.Lab;
 import dev.anachron.load.course.LabReader;
 import dev.anachron.teach.grade.Grade;

@@ -1,29 +1,26 @@
 package dev.anachron.cli.teach;
-import dev.anachron.cli.terminal.ProgressLine;
-import dev.anachron.run.Shell;
-import dev.anachron.run.Version;
+
 import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.ProgressLine;
 import dev.anachron.cli.terminal.Terminal;
-
-import dev.anachron.load.yaml.SourceFiles;
-
-import dev.anachron.run.Embedded;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
-import dev.anachron.text.SavedText;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.text.UnreadableFileException;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.SyllabusReader;
+import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.page.ManualPage;
 import dev.anachron.page.ReportPage;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.SiteFolder;
+import dev.anachron.run.Embedded;
 import dev.anachron.run.Judgement;
+import dev.anachron.run.Shell;
+import dev.anachron.run.Version;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.course.Courses.Practice;
 import dev.anachron.teach.course.Playground;
@@ -31,6 +28,7 @@ import dev.anachron.teach.course.Site;
 import dev.anachron.teach.course.SiteMap;
 import dev.anachron.teach.manual.Manual;
 import dev.anachron.teach.manual.ManualSources;
+import dev.anachron.text.UnreadableFileException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

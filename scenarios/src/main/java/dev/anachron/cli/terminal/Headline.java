@@ -1,9 +1,9 @@
 package dev.anachron.cli.terminal;
-import dev.anachron.run.Version;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Simulated;
+import dev.anachron.run.Version;
 import dev.anachron.scenario.Scenario;
 
 import java.util.List;

@@ -1,8 +1,7 @@
 package dev.anachron.histories.edn;
 
-import dev.anachron.text.MalformedException;
-
 import dev.anachron.base.Value;
+import dev.anachron.text.MalformedException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -1,6 +1,6 @@
 package dev.anachron.histories.edn;
-import dev.anachron.histories.Limits;
 
+import dev.anachron.histories.Limits;
 import dev.anachron.text.Characters;
 import dev.anachron.text.Lookalikes;
 import dev.anachron.text.MalformedException;
@@ -194,8 +194,7 @@ public final class EdnReader {
                 throw new MalformedException(
                         key.line(),
                         key.column(),
-                        Edn.shortened(key)
-                                + " for a second time in one map; expected it once");
+                        Edn.shortened(key) + " for a second time in one map; expected it once");
             }
         }
         return items;

@@ -82,7 +82,7 @@ public final class Values {
     }
 
     /** Converts an item of a collection. */
-    interface Meaning<T> {
+    public interface Meaning<T> {
         T of(Edn item) throws MalformedException;
     }
 

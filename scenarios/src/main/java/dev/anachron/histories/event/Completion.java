@@ -1,8 +1,8 @@
 package dev.anachron.histories.event;
-import dev.anachron.histories.Function;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.KnownOrder;
 
+import dev.anachron.histories.Function;
+import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.edn.Edn;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,9 @@
 package dev.anachron.histories.event;
+
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.edn.EdnReader;
-
-import dev.anachron.load.yaml.Fields;
-
-import dev.anachron.text.Nearest;
 import dev.anachron.text.MalformedException;
+import dev.anachron.text.Nearest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -72,7 +72,8 @@ public final class FieldNames {
      * @param has whether the event has a field
      * @param mark what the file has before a name: a colon in EDN
      */
-    public @Nullable String meant(String name, Predicate<String> has, String mark, int line, IntSupplier column) {
+    public @Nullable String meant(
+            String name, Predicate<String> has, String mark, int line, IntSupplier column) {
         String meant = similar.get(name);
         if (meant == null) {
             meant = similar(name);

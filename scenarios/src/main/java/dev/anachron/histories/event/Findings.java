@@ -1,7 +1,7 @@
 package dev.anachron.histories.event;
+
 import dev.anachron.histories.IllFormedHistoryException;
 import dev.anachron.histories.edn.Edn;
-
 import dev.anachron.load.Problem;
 import dev.anachron.text.MalformedException;
 

@@ -1,6 +1,6 @@
 package dev.anachron.histories.event;
-import dev.anachron.histories.edn.Edn;
 
+import dev.anachron.histories.edn.Edn;
 import dev.anachron.trace.FaultType;
 
 import java.util.List;

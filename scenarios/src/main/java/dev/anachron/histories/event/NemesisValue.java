@@ -1,7 +1,7 @@
 package dev.anachron.histories.event;
+
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.edn.EdnReader;
-
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 import java.io.IOException;

@@ -1,15 +1,15 @@
 package dev.anachron.histories.event;
-import dev.anachron.histories.TimeUnit;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.Function;
-import dev.anachron.histories.KnownOrder;
 
 import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.TimeUnit;
+import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.event.Processes.Client;
 import dev.anachron.history.History.Circumstances;
 import dev.anachron.history.Outcome;
-import dev.anachron.text.Nearest;
 import dev.anachron.text.MalformedException;
+import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

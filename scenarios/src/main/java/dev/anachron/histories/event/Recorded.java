@@ -1,8 +1,8 @@
 package dev.anachron.histories.event;
-import dev.anachron.histories.Function;
-import dev.anachron.histories.edn.Edn;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.event.Processes.Client;
 import dev.anachron.history.Outcome;
 

@@ -1,8 +1,8 @@
 package dev.anachron.histories.event;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.KnownOrder;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.edn.Edn;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

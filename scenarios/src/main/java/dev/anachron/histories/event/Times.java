@@ -1,7 +1,7 @@
 package dev.anachron.histories.event;
+
 import dev.anachron.histories.TimeUnit;
 import dev.anachron.histories.edn.Edn;
-
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

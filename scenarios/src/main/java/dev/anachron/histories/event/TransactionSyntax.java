@@ -1,9 +1,9 @@
 package dev.anachron.histories.event;
+
+import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.histories.edn.Edn;
 
 import org.jspecify.annotations.Nullable;
-
-import dev.anachron.check.txn.Transactions.Kind;
 
 /** Recognises the value of a transaction: {@code [[:r x nil] [:append y 1]]}. */
 public final class TransactionSyntax {

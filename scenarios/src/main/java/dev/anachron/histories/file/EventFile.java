@@ -1,14 +1,14 @@
 package dev.anachron.histories.file;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.format.Recognition;
-import dev.anachron.histories.event.Events;
+
 import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.Event;
+import dev.anachron.histories.event.Events;
+import dev.anachron.histories.event.Findings;
+import dev.anachron.histories.event.Moments;
 import dev.anachron.histories.event.Processes;
 import dev.anachron.histories.event.Recorded;
-import dev.anachron.histories.event.Moments;
-import dev.anachron.histories.event.Findings;
-import dev.anachron.histories.event.Event;
-
+import dev.anachron.histories.format.Recognition;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 

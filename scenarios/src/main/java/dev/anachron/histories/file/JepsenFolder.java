@@ -1,7 +1,7 @@
 package dev.anachron.histories.file;
+
 import dev.anachron.histories.IllFormedHistoryException;
 import dev.anachron.histories.event.Findings;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

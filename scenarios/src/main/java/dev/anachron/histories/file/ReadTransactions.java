@@ -1,11 +1,11 @@
 package dev.anachron.histories.file;
-import dev.anachron.histories.event.Times;
-import dev.anachron.histories.Format;
-import dev.anachron.histories.Workload;
-import dev.anachron.histories.KnownOrder;
-import dev.anachron.histories.TransactionRecords;
 
 import dev.anachron.check.txn.Transactions;
+import dev.anachron.histories.Format;
+import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.TransactionRecords;
+import dev.anachron.histories.Workload;
+import dev.anachron.histories.event.Times;
 
 import java.util.List;
 

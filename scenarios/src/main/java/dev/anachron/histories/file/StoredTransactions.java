@@ -1,12 +1,11 @@
 package dev.anachron.histories.file;
-import dev.anachron.histories.Format;
-import dev.anachron.histories.Workload;
-import dev.anachron.histories.format.JsonHistory;
-import dev.anachron.histories.TransactionRecords;
 
-import dev.anachron.base.Statement;
 import dev.anachron.check.txn.Recorded;
 import dev.anachron.check.txn.Transactions;
+import dev.anachron.histories.Format;
+import dev.anachron.histories.TransactionRecords;
+import dev.anachron.histories.Workload;
+import dev.anachron.histories.format.JsonHistory;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.result.DamagedResultException;
@@ -19,16 +18,12 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /** Reads the transactions of a run back from its {@code history.jsonl}. */
 public final class StoredTransactions {
     private static final String MARK = "\"f\":\"transaction\"";
     /** The first line has the mark within this many bytes. */
     private static final int BEGINNING = 4096;
-
 
     private StoredTransactions() {}
 
@@ -77,6 +72,4 @@ public final class StoredTransactions {
                             one.invokedNanos(), one.returnedNanos(), one.servedBy(), line);
                 }));
     }
-
-
 }

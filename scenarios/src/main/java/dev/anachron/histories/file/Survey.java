@@ -1,13 +1,13 @@
 package dev.anachron.histories.file;
-import dev.anachron.histories.event.Completion;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.format.Recognition;
-import dev.anachron.histories.event.Events;
-import dev.anachron.histories.KnownOrder;
-import dev.anachron.histories.event.Processes;
-import dev.anachron.histories.event.Findings;
-import dev.anachron.histories.event.Event;
 
+import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.Completion;
+import dev.anachron.histories.event.Event;
+import dev.anachron.histories.event.Events;
+import dev.anachron.histories.event.Findings;
+import dev.anachron.histories.event.Processes;
+import dev.anachron.histories.format.Recognition;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 

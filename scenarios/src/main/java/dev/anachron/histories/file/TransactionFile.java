@@ -1,17 +1,17 @@
 package dev.anachron.histories.file;
-import dev.anachron.histories.transaction.TransactionEvents;
-import dev.anachron.histories.format.PlumeHistory;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.format.Recognition;
-import dev.anachron.histories.Format;
-import dev.anachron.histories.IllFormedHistoryException;
-import dev.anachron.histories.Workload;
-import dev.anachron.histories.KnownOrder;
-import dev.anachron.histories.TransactionRecords;
-import dev.anachron.histories.event.Findings;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.txn.Transactions;
+import dev.anachron.histories.Format;
+import dev.anachron.histories.IllFormedHistoryException;
+import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.TransactionRecords;
+import dev.anachron.histories.Workload;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.Findings;
+import dev.anachron.histories.format.PlumeHistory;
+import dev.anachron.histories.format.Recognition;
+import dev.anachron.histories.transaction.TransactionEvents;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.anachron.histories.format;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.event.FieldNames;
-import dev.anachron.histories.event.Events;
+
 import dev.anachron.histories.Limits;
-import dev.anachron.histories.event.Findings;
+import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.edn.EdnReader;
 import dev.anachron.histories.event.Event;
-
+import dev.anachron.histories.event.Events;
+import dev.anachron.histories.event.FieldNames;
+import dev.anachron.histories.event.Findings;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 import java.io.IOException;

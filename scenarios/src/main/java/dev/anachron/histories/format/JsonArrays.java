@@ -1,9 +1,9 @@
 package dev.anachron.histories.format;
-import dev.anachron.histories.ObjectType;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.histories.ObjectType;
 import dev.anachron.history.Operation;
 
 import java.util.HashMap;

@@ -1,4 +1,5 @@
 package dev.anachron.histories.format;
+
 import dev.anachron.histories.edn.Edn;
 
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.anachron.histories.format;
 
-import java.util.List;
 import dev.anachron.base.Statement;
 
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 

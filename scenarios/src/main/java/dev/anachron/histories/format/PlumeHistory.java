@@ -1,11 +1,11 @@
 package dev.anachron.histories.format;
-import dev.anachron.histories.Limits;
 
 import dev.anachron.check.order.IntList;
 import dev.anachron.check.txn.Names;
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.check.txn.TransactionsBuilder;
+import dev.anachron.histories.Limits;
 import dev.anachron.history.Outcome;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;

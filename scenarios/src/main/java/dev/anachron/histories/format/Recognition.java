@@ -1,6 +1,6 @@
 package dev.anachron.histories.format;
-import dev.anachron.histories.Format;
 
+import dev.anachron.histories.Format;
 import dev.anachron.text.MalformedException;
 
 import java.util.LinkedHashMap;

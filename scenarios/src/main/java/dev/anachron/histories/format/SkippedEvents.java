@@ -1,4 +1,5 @@
 package dev.anachron.histories.format;
+
 import dev.anachron.histories.event.Findings;
 
 import java.util.regex.Pattern;

@@ -1,12 +1,12 @@
 package dev.anachron.histories.operation;
-import dev.anachron.histories.ObjectType;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.edn.Values;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.histories.ObjectType;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.edn.Values;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.text.MalformedException;

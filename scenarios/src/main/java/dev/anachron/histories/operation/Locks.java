@@ -1,12 +1,12 @@
 package dev.anachron.histories.operation;
-import dev.anachron.histories.Function;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.event.Recorded;
-import dev.anachron.histories.edn.Values;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.edn.Values;
 import dev.anachron.histories.event.Processes.Client;
+import dev.anachron.histories.event.Recorded;
 import dev.anachron.history.Outcome;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.anachron.histories.operation;
+
 import dev.anachron.histories.Function;
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.event.Recorded;
-
 import dev.anachron.history.Outcome;
 import java.util.HashSet;
 import java.util.List;

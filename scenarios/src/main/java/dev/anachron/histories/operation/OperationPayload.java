@@ -1,9 +1,9 @@
 package dev.anachron.histories.operation;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.Function;
-import dev.anachron.histories.event.TransactionSyntax;
-import dev.anachron.histories.event.Recorded;
 
+import dev.anachron.histories.Function;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.Recorded;
+import dev.anachron.histories.event.TransactionSyntax;
 import dev.anachron.history.Outcome;
 import dev.anachron.text.MalformedException;
 import java.util.List;
@@ -152,6 +152,4 @@ record OperationPayload(
         }
         throw Edn.expected(value, "a transaction of one operation, as [[:r key nil]]");
     }
-
-
 }

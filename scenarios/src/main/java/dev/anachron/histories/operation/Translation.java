@@ -1,16 +1,16 @@
 package dev.anachron.histories.operation;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.Function;
-import dev.anachron.histories.format.JsonHistory;
-import dev.anachron.histories.ObjectType;
-import dev.anachron.histories.event.Recorded;
-import dev.anachron.histories.edn.Values;
-import dev.anachron.histories.event.Findings;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.histories.Function;
+import dev.anachron.histories.ObjectType;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.edn.Values;
+import dev.anachron.histories.event.Findings;
+import dev.anachron.histories.event.Recorded;
+import dev.anachron.histories.format.JsonHistory;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.text.MalformedException;

@@ -1,14 +1,14 @@
 package dev.anachron.histories.transaction;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.Workload;
-import dev.anachron.histories.event.TransactionSyntax;
-import dev.anachron.histories.event.Event;
 
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.check.txn.TransactionsBuilder;
-import dev.anachron.text.Nearest;
+import dev.anachron.histories.Workload;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.Event;
+import dev.anachron.histories.event.TransactionSyntax;
 import dev.anachron.text.MalformedException;
+import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -92,8 +92,7 @@ final class Actions {
         }
         several |= !(asked instanceof Edn.Vec all && all.items().size() == 1);
         if (ended != null && ended.value() == null && TransactionSyntax.reads(asked)) {
-            throw Edn.expected(
-                    ended.place(), "a :value with what the transaction read");
+            throw Edn.expected(ended.place(), "a :value with what the transaction read");
         }
         if (ended == null) {
             ids.addImplied(began, micro::keyOf);
@@ -120,8 +119,7 @@ final class Actions {
             value = numbered(balances);
         }
         if (!(value instanceof Edn.Fields map)) {
-            throw Edn.expected(
-                    value, "a map of keys and numbers, such as {0 10, 1 10}");
+            throw Edn.expected(value, "a map of keys and numbers, such as {0 10, 1 10}");
         }
         if (reads && map.entries().isEmpty()) {
             builder.addList(0, new int[0], 0); // otherwise it would look like a transfer

@@ -1,15 +1,14 @@
 package dev.anachron.histories.transaction;
-import dev.anachron.histories.event.Nemesis;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.event.Moments;
-import dev.anachron.histories.TransactionRecords;
-import dev.anachron.histories.event.Event;
-
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.order.IntList;
 import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.histories.TransactionRecords;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.Event;
+import dev.anachron.histories.event.Moments;
+import dev.anachron.histories.event.Nemesis;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.anachron.histories.transaction;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.event.Event;
 
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.check.txn.TransactionsBuilder;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.Event;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.anachron.histories.transaction;
-import dev.anachron.histories.Workload;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.event.TransactionSyntax;
 
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.check.txn.TransactionsBuilder;
+import dev.anachron.histories.Workload;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.TransactionSyntax;
 import dev.anachron.text.MalformedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +40,6 @@ final class MicroOperations {
         this.initial = initial == null ? "nil" : initial.canonical();
         builder.values().callNothing(this.initial);
     }
-
-
-
-
 
     /** Whether an item was appended or a list was read. */
     boolean lists() {
@@ -94,7 +90,8 @@ final class MicroOperations {
         for (int i = 0; i < asked.size(); i++) {
             List<Edn> begun = items(asked.get(i));
             List<Edn> one = items(answered.get(i));
-            Kind kind = begun.isEmpty() ? null : TransactionSyntax.kind(begun.get(0).name());
+            Kind kind =
+                    begun.isEmpty() ? null : TransactionSyntax.kind(begun.get(0).name());
             if (kind == null || begun.size() < (kind.writes() ? 3 : 2) || begun.size() > 3) {
                 throw Edn.expected(asked.get(i), EXPECTED);
             }
@@ -130,8 +127,8 @@ final class MicroOperations {
             if (answered.size() < repeated || !same(asked.get(i), answered.get(i))) {
                 throw Edn.expected(
                         place,
-                        "an operation as in the begin: " + Edn.shortened(asked.get(i))
-                                + " in line " + asked.get(i).line());
+                        "an operation as in the begin: " + Edn.shortened(asked.get(i)) + " in line "
+                                + asked.get(i).line());
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.anachron.histories.transaction;
-import dev.anachron.histories.edn.Edn;
 
 import dev.anachron.check.order.IntList;
+import dev.anachron.histories.edn.Edn;
 import dev.anachron.text.MalformedException;
 
 /** Tells which keys hold lists and which hold registers, by the first transaction that writes them. */

@@ -1,24 +1,24 @@
 package dev.anachron.histories.transaction;
-import dev.anachron.histories.TimeUnit;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.event.Times;
-import dev.anachron.histories.Workload;
-import dev.anachron.histories.event.Events;
-import dev.anachron.histories.KnownOrder;
-import dev.anachron.histories.event.Processes;
-import dev.anachron.histories.event.TimeOrder;
-import dev.anachron.histories.event.TransactionSyntax;
-import dev.anachron.histories.event.Pairing;
-import dev.anachron.histories.TransactionRecords;
-import dev.anachron.histories.event.Findings;
-import dev.anachron.histories.event.Event;
 
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.check.txn.TransactionsBuilder;
+import dev.anachron.histories.KnownOrder;
+import dev.anachron.histories.TimeUnit;
+import dev.anachron.histories.TransactionRecords;
+import dev.anachron.histories.Workload;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.event.Event;
+import dev.anachron.histories.event.Events;
+import dev.anachron.histories.event.Findings;
+import dev.anachron.histories.event.Pairing;
+import dev.anachron.histories.event.Processes;
 import dev.anachron.histories.event.Processes.Client;
+import dev.anachron.histories.event.TimeOrder;
+import dev.anachron.histories.event.Times;
+import dev.anachron.histories.event.TransactionSyntax;
 import dev.anachron.history.Outcome;
-import dev.anachron.text.Nearest;
 import dev.anachron.text.MalformedException;
+import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -214,8 +214,7 @@ public final class TransactionEvents implements Events {
                         type == null
                                 ? event.lacks(":type")
                                 : "unknown :type " + type.text()
-                                        + Nearest.expectation(
-                                                event.typeKeyword(), Pairing.TYPES));
+                                        + Nearest.expectation(event.typeKeyword(), Pairing.TYPES));
             }
         }
     }

@@ -1,11 +1,10 @@
 package dev.anachron.histories.transaction;
-import dev.anachron.histories.event.TransactionSyntax;
+
 import dev.anachron.histories.Workload;
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.event.Event;
-
+import dev.anachron.histories.event.TransactionSyntax;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +17,6 @@ final class Workloads {
     private boolean repeats;
 
     private int rows;
-
-
 
     /** The workload that an event shows; null if it fits any. */
     @Nullable

@@ -1,11 +1,11 @@
 package dev.anachron.histories.transaction;
-import dev.anachron.histories.edn.Values;
-import dev.anachron.histories.edn.Edn;
-import dev.anachron.histories.event.Event;
 
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.check.txn.Transactions.Kind;
 import dev.anachron.check.txn.TransactionsBuilder;
+import dev.anachron.histories.edn.Edn;
+import dev.anachron.histories.edn.Values;
+import dev.anachron.histories.event.Event;
 import dev.anachron.text.MalformedException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,19 +1,16 @@
 package dev.anachron.load.course;
 
-import dev.anachron.load.yaml.SourceFiles;
-import dev.anachron.search.sweep.Task;
-
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.text.SavedText;
 import dev.anachron.load.Source;
-import dev.anachron.text.UnreadableFileException;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.TreeParser;
+import dev.anachron.text.UnreadableFileException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;

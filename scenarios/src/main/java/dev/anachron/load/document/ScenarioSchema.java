@@ -1,25 +1,25 @@
 package dev.anachron.load.document;
-import dev.anachron.load.section.ClusterReader;
-import dev.anachron.load.section.Catalogues;
-import dev.anachron.load.section.LatencyReader;
-import dev.anachron.load.section.ExpectReader;
-import dev.anachron.load.section.PublishedReader;
-import dev.anachron.load.section.SettingsReader;
-import dev.anachron.load.section.FaultsReader;
 
 import dev.anachron.check.Measure;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
+import dev.anachron.load.section.Catalogues;
+import dev.anachron.load.section.ClusterReader;
+import dev.anachron.load.section.ExpectReader;
+import dev.anachron.load.section.FaultsReader;
+import dev.anachron.load.section.LatencyReader;
+import dev.anachron.load.section.PublishedReader;
+import dev.anachron.load.section.SettingsReader;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemIsolation;
 import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.yaml.JsonSchema;
 import dev.anachron.load.yaml.Key;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.spi.Protocol;
+import dev.anachron.text.Place;
 import dev.anachron.workload.WorkloadKind;
 
 import java.util.ArrayList;

@@ -1,10 +1,8 @@
 package dev.anachron.load.knob;
 
-import dev.anachron.load.Draft;
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
@@ -14,6 +12,7 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Setting;
+import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

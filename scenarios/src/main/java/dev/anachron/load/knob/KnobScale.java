@@ -1,6 +1,5 @@
 package dev.anachron.load.knob;
 
-import dev.anachron.load.Draft;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;

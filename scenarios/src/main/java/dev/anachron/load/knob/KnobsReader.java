@@ -1,13 +1,11 @@
 package dev.anachron.load.knob;
 
-import dev.anachron.text.Nearest;
 import dev.anachron.load.Problem;
 import dev.anachron.load.section.Limit;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;
@@ -17,6 +15,8 @@ import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,11 +1,9 @@
 package dev.anachron.load.maelstrom;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.Digits;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
-import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.program.MaelstromWorkload;
 
 import java.util.ArrayList;
@@ -55,8 +53,8 @@ public final class MaelstromScenario {
                 "  - { " + clients() + " }"));
         promises().stream().limit(1).forEach(promise -> lines.add(2, "about: " + promise));
         if (readsInTheEnd()) {
-            lines.add("final-reads: { heal: " + Quantities.durationText(test.timeLimitNanos()) + ", wait: "
-                    + Quantities.durationText(WAIT_NANOS) + " }");
+            lines.add("final-reads: { heal: " + Quantities.durationText(test.timeLimitNanos())
+                    + ", wait: " + Quantities.durationText(WAIT_NANOS) + " }");
         }
         List<String> partitions = partitions();
         if (!partitions.isEmpty()) {
@@ -131,7 +129,9 @@ public final class MaelstromScenario {
     private String clients() {
         return "name: c, count: " + test.clients() + ", sees: round-robin, workload: " + workload()
                 + ", rate: " + Digits.text(test.perSecond() / test.clients(), 6) + "/s"
-                + (readsInTheEnd() ? "" : ", until: " + Quantities.durationText(test.timeLimitNanos()))
+                + (readsInTheEnd()
+                        ? ""
+                        : ", until: " + Quantities.durationText(test.timeLimitNanos()))
                 + ", timeout: " + Quantities.durationText(timeoutNanos());
     }
 
@@ -170,7 +170,8 @@ public final class MaelstromScenario {
             String kind =
                     random.pick(test.nodes().size() > 3 ? PARTITIONS : PARTITIONS.subList(0, 1));
             faults.add("{ at: " + Quantities.durationText(at * SimTime.MILLI) + ", for: "
-                    + Quantities.durationText(length * SimTime.MILLI) + ", partition: " + kind + " }");
+                    + Quantities.durationText(length * SimTime.MILLI) + ", partition: " + kind
+                    + " }");
             at += length + random.between(1, 2 * intervalMillis);
         }
         return faults;

@@ -1,12 +1,12 @@
 package dev.anachron.load.measured;
 
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.text.Lookalikes;
+import dev.anachron.text.Place;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,17 +1,15 @@
 package dev.anachron.load.measured;
 
-import dev.anachron.load.yaml.SourceFiles;
-
-import dev.anachron.text.SavedText;
 import dev.anachron.load.Source;
-import dev.anachron.text.UnreadableFileException;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
+import dev.anachron.text.Place;
+import dev.anachron.text.UnreadableFileException;
 
 import java.util.List;
 import java.util.Locale;

@@ -4,12 +4,12 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Span;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
+import dev.anachron.text.Place;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

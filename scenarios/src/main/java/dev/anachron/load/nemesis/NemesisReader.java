@@ -96,7 +96,8 @@ public final class NemesisReader {
      * @param durationNanos the duration of the run
      * @param shards its shards, if the swarm does not choose the number of nodes
      */
-    public static @Nullable Nemesis read(Tree tree, long durationNanos, Shards shards, Problems problems) {
+    public static @Nullable Nemesis read(
+            Tree tree, long durationNanos, Shards shards, Problems problems) {
         int before = problems.all().size();
         Fields fields = Fields.of(tree, "'nemesis'", KEYS, problems);
         if (fields == null) {

@@ -1,7 +1,5 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.systems.ConsistencyKeys;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.base.SimTime;
@@ -15,6 +13,7 @@ import dev.anachron.client.ReadPolicy;
 import dev.anachron.client.SessionRules;
 import dev.anachron.client.StickyAfterWrite;
 import dev.anachron.client.WhenBehind;
+import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;

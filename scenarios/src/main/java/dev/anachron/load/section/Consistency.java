@@ -1,13 +1,11 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.systems.ConsistencyKeys;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.client.ClientSettings.Levels;
+import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.scenario.Setup.Cluster;
@@ -22,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * client uses.
  */
 public final class Consistency {
-
 
     private final Cluster cluster;
     private final List<NodeId> asked;
@@ -53,8 +50,11 @@ public final class Consistency {
         List<ConsistencyLevel> writes = service.writes();
         Tree tree = client.find(ConsistencyKeys.KEY);
         if (tree instanceof Tree.Mapping) {
-            Fields both = Fields.ofOptional(tree, "'consistency'", ConsistencyKeys.KEYS, client.problems());
-            return new Levels(reader.read(both, ConsistencyKeys.READS, reads), reader.read(both, ConsistencyKeys.WRITES, writes));
+            Fields both = Fields.ofOptional(
+                    tree, "'consistency'", ConsistencyKeys.KEYS, client.problems());
+            return new Levels(
+                    reader.read(both, ConsistencyKeys.READS, reads),
+                    reader.read(both, ConsistencyKeys.WRITES, writes));
         }
         return new Levels(reader.read(client, ConsistencyKeys.KEY, reads), writes.get(0));
     }
@@ -67,7 +67,10 @@ public final class Consistency {
         }
         Service service = service(cluster);
         return new Consistency(cluster, asked)
-                .read(step, ConsistencyKeys.KEY, command.readsOnly() ? service.reads() : service.writes());
+                .read(
+                        step,
+                        ConsistencyKeys.KEY,
+                        command.readsOnly() ? service.reads() : service.writes());
     }
 
     /** The interface of the cluster for clients, which is the same for all shards. */

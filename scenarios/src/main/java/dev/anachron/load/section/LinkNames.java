@@ -1,10 +1,10 @@
 package dev.anachron.load.section;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.network.Topology;
+import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.List;

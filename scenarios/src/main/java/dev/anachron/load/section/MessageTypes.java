@@ -1,8 +1,6 @@
 package dev.anachron.load.section;
 
 import dev.anachron.client.Client;
-import dev.anachron.text.Nearest;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.spi.Protocol;
@@ -10,6 +8,8 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.SessionMessage;
 import dev.anachron.spi.Timer;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.Place;
 
 import java.util.Arrays;
 import java.util.List;

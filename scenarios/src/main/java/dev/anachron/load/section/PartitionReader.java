@@ -2,7 +2,6 @@ package dev.anachron.load.section;
 
 import dev.anachron.fault.FaultKind.Arguments;
 import dev.anachron.fault.partition.Shaped;
-import dev.anachron.text.Nearest;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Problems;
@@ -10,6 +9,7 @@ import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.network.Topology;
+import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

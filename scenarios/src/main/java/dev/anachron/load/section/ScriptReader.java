@@ -1,14 +1,12 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.systems.ConsistencyKeys;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Value;
 import dev.anachron.client.ClientSettings;
-import dev.anachron.text.Nearest;
+import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
@@ -24,6 +22,7 @@ import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.spi.Demand;
+import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

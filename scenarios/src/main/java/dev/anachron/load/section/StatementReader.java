@@ -2,7 +2,6 @@ package dev.anachron.load.section;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Statement;
-import dev.anachron.text.Nearest;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Names;
@@ -10,6 +9,7 @@ import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
+import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

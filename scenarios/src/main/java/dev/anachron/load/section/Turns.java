@@ -5,10 +5,10 @@ import dev.anachron.base.SimTime;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.process.RollingRestart;
 import dev.anachron.fault.process.Upgrade;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.Collections;

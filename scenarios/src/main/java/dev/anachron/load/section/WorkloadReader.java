@@ -1,10 +1,10 @@
 package dev.anachron.load.section;
 
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.spi.Settings;
+import dev.anachron.text.Place;
 import dev.anachron.workload.WorkloadKind;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.anachron.load.systems;
 
-import java.util.List;
-
 import dev.anachron.load.yaml.Key;
+
+import java.util.List;
 
 /** The keys of {@code consistency:}, whose values a system translates before they are read. */
 public final class ConsistencyKeys {

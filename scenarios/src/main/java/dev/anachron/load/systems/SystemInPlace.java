@@ -1,9 +1,6 @@
 package dev.anachron.load.systems;
 
-import dev.anachron.text.Nearest;
-import dev.anachron.load.section.Consistency;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
@@ -11,6 +8,8 @@ import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -243,7 +242,8 @@ public final class SystemInPlace {
     private Mapping script(Mapping tree) {
         return eachOf(tree, "script", step -> {
             Tree given = step.value(ConsistencyKeys.KEY);
-            String kind = step.find("read") == null ? ConsistencyKeys.WRITES : ConsistencyKeys.READS;
+            String kind =
+                    step.find("read") == null ? ConsistencyKeys.WRITES : ConsistencyKeys.READS;
             String level = given == null ? null : offered(given, kind);
             Tree means = level == null ? null : profile.level(level, kind);
             Tree word = means instanceof Mapping mapping ? mapping.value("level") : means;

@@ -1,13 +1,13 @@
 package dev.anachron.load.systems;
 
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeParser;
+import dev.anachron.text.Place;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

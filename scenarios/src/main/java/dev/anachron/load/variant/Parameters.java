@@ -4,12 +4,12 @@ import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Names;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
+import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +144,8 @@ public final class Parameters {
         }
         return left.isEmpty()
                 ? changed
-                : changed.with(new Entry(root.place(), ScenarioReader.PARAMETERS, new Mapping(root.place(), left)));
+                : changed.with(new Entry(
+                        root.place(), ScenarioReader.PARAMETERS, new Mapping(root.place(), left)));
     }
 
     private Entry choice(String name, List<Entry> wanted) {

@@ -1,17 +1,17 @@
 package dev.anachron.load.variant;
-import dev.anachron.load.nemesis.Nemesis;
-import dev.anachron.load.nemesis.NemesisReader;
-import dev.anachron.load.nemesis.NemesisKind;
-import dev.anachron.load.nemesis.NemesisFaults;
 
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
+import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.nemesis.Nemesis;
+import dev.anachron.load.nemesis.NemesisFaults;
 import dev.anachron.load.nemesis.NemesisFaults.Strike;
+import dev.anachron.load.nemesis.NemesisKind;
+import dev.anachron.load.nemesis.NemesisReader;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.ClusterReader;
 import dev.anachron.load.section.Parties;
-import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;

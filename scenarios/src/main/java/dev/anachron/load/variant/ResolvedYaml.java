@@ -1,11 +1,10 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
+import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.yaml.Changes;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -13,6 +12,7 @@ import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.List;

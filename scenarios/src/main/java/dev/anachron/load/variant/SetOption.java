@@ -1,10 +1,10 @@
 package dev.anachron.load.variant;
 
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.TreeParser;
+import dev.anachron.text.Place;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,18 +1,18 @@
 package dev.anachron.load.variant;
 
 import dev.anachron.load.Problem;
-import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.document.SetupReader;
+import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.UnusedSettings;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.scenario.Caption;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
 import dev.anachron.scenario.Setup;
+import dev.anachron.text.Place;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

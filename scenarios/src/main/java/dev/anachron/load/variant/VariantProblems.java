@@ -3,9 +3,9 @@ package dev.anachron.load.variant;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Problem;
 import dev.anachron.load.document.ScenarioReader.Plan;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
+import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.Comparator;

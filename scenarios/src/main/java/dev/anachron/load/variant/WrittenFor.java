@@ -4,7 +4,6 @@ import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.text.Place;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -12,6 +11,7 @@ import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  *     survives
  */
 public record WrittenFor(List<String> fingerprints) {
-
 
     /** For a text that fits no set-up in its file. */
     public static final WrittenFor NONE = new WrittenFor(List.of("none"));
@@ -60,7 +59,8 @@ public record WrittenFor(List<String> fingerprints) {
 
     /** The set-ups that a scenario names. */
     public static WrittenFor read(Fields top) {
-        return new WrittenFor(List.of(top.read(ScenarioReader.WRITTEN_FOR, String::strip, "").split(" ", -1)));
+        return new WrittenFor(
+                List.of(top.read(ScenarioReader.WRITTEN_FOR, String::strip, "").split(" ", -1)));
     }
 
     /** Reports paths of {@link #ScenarioReader.ANSWER_SURVIVES} that cannot be part of a run. */
@@ -80,7 +80,8 @@ public record WrittenFor(List<String> fingerprints) {
 
     /** Whether the variant differs from one that the author knew only in paths that the answer survives. */
     public boolean fitsAnswer(Mapping root, Mapping variant) {
-        return root.value(ScenarioReader.ANSWER_SURVIVES) != null && fingerprints.contains(ofAnswer(root, variant));
+        return root.value(ScenarioReader.ANSWER_SURVIVES) != null
+                && fingerprints.contains(ofAnswer(root, variant));
     }
 
     /** The line for a file. */
@@ -95,7 +96,8 @@ public record WrittenFor(List<String> fingerprints) {
 
     /** The scenario with these set-ups in it. */
     public Mapping in(Mapping root) {
-        return root.with(new Entry(NOWHERE, ScenarioReader.WRITTEN_FOR, new Scalar(NOWHERE, text())));
+        return root.with(
+                new Entry(NOWHERE, ScenarioReader.WRITTEN_FOR, new Scalar(NOWHERE, text())));
     }
 
     private static String ofRun(Mapping variant) {

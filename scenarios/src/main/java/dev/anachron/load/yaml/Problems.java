@@ -1,9 +1,9 @@
 package dev.anachron.load.yaml;
-import dev.anachron.text.Place;
 
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.text.Nearest;
 import dev.anachron.load.Problem;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

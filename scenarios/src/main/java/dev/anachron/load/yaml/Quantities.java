@@ -1,8 +1,8 @@
 package dev.anachron.load.yaml;
-import dev.anachron.text.Place;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.Settings;
+import dev.anachron.text.Place;
 
 import java.math.BigDecimal;
 import java.util.List;

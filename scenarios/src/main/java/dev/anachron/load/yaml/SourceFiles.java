@@ -1,10 +1,10 @@
 package dev.anachron.load.yaml;
 
-import java.util.List;
+import dev.anachron.load.Source;
 import dev.anachron.text.SavedText;
 import dev.anachron.text.UnreadableFileException;
 
-import dev.anachron.load.Source;
+import java.util.List;
 
 /** Reads files that may name others beside them. */
 public final class SourceFiles {

@@ -1,11 +1,11 @@
 package dev.anachron.load.yaml;
-import dev.anachron.text.Place;
 
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
 import dev.anachron.load.yaml.KeyPath.Role;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.text.Garbled;
+import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.anachron.load.yaml;
-import dev.anachron.text.Place;
 
+import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -50,7 +50,7 @@ record YamlSyntaxError(int line, int column, String text) {
             return null;
         }
         int stopped = marks.get(marks.size() - 1)[0];
-        return new Search(syntax(text, stopped), message, marks).mistake();
+        return new Diagnosis(syntax(text, stopped), message, marks).mistake();
     }
 
     /** The beginnings of the lines, without the texts in blocks, which may contain anything. */
@@ -59,7 +59,7 @@ record YamlSyntaxError(int line, int column, String text) {
         int block = -1;
         for (String whole : text.lines().toList()) {
             String line = whole.substring(0, Math.min(whole.length(), LONGEST_LINE));
-            int indent = Search.indentOf(line);
+            int indent = Diagnosis.indentOf(line);
             boolean within = block >= 0 && (line.isBlank() || indent > block);
             // The lines next to the mistake are compared with each other.
             lines.add(within && lines.size() + 2 < stopped ? "" : line);
@@ -68,7 +68,7 @@ record YamlSyntaxError(int line, int column, String text) {
         return lines;
     }
 
-    private record Search(List<String> lines, String message, List<int[]> marks) {
+    private record Diagnosis(List<String> lines, String message, List<int[]> marks) {
         @Nullable
         YamlSyntaxError mistake() {
             int[] begun = marks.get(0);

@@ -25,7 +25,8 @@ public record ForcedDeliveries(SortedMap<Place, Long> places) implements Fault {
      * trace, it does not depend on other messages. Messages that nodes send at their start, before
      * any fault, do not count.
      */
-    public record Place(NodeId from, NodeId to, String type, int index) implements Comparable<Place> {
+    public record Place(NodeId from, NodeId to, String type, int index)
+            implements Comparable<Place> {
         @Override
         public int compareTo(Place other) {
             int byLink = (from + " " + to + " " + type)

@@ -1,18 +1,12 @@
 package dev.anachron.run.bounded;
 
 import dev.anachron.check.Checker;
-import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.lattice.Lattice;
-import dev.anachron.report.NoStorms;
-
 import dev.anachron.check.Verdict;
+import dev.anachron.check.lattice.CheckerRunner;
+import dev.anachron.check.lattice.Lattice;
 import dev.anachron.engine.Run;
-import dev.anachron.engine.SecondLook;
-import dev.anachron.report.Judged;
-import dev.anachron.run.Judgement;
-import dev.anachron.run.Simulated;
-import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.report.NoStorms;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +27,6 @@ public interface Promises {
             return new Assessment(run, asked, null, null);
         };
     }
-
 
     /** The verdicts of some checkers in the catalogue, and of those on which they depend. */
     static Map<String, Verdict> verdicts(List<String> names, Run run) {

@@ -2,12 +2,12 @@ package dev.anachron.run.replay;
 
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
-import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.JsonLines;
 import dev.anachron.result.TraceLines;

@@ -1,12 +1,12 @@
 package dev.anachron.run.replay;
 
-import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.StoredScenario;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.result.StoredResult;
 import dev.anachron.run.Progress;

@@ -1,8 +1,8 @@
 package dev.anachron.run.replay;
 
 import dev.anachron.engine.Simulation;
-import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.load.Loaded;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.DamagedResultException;
 import dev.anachron.result.TraceLines;

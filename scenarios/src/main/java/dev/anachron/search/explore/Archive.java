@@ -15,7 +15,7 @@ import java.util.Map;
 final class Archive {
     private final List<NodeId> parties;
     private final Contents contents = new Contents();
-    private final Map<Long, Letter> letters = new HashMap<>();
+    private final Map<Long, Envelope> envelopes = new HashMap<>();
     private final Map<Long, Notes> notes = new HashMap<>();
 
     /** Begins with the nodes, followed by other parties that may send messages to them. */
@@ -23,16 +23,16 @@ final class Archive {
         this.parties = List.copyOf(parties);
     }
 
-    NodeId sender(Letter letter) {
-        return parties.get(letter.from());
+    NodeId sender(Envelope envelope) {
+        return parties.get(envelope.from());
     }
 
-    Letter letter(NodeId sender, NodeId receiver, Message message) {
+    Envelope envelope(NodeId sender, NodeId receiver, Message message) {
         int from = parties.indexOf(sender);
         int to = parties.indexOf(receiver);
         long code = RandomStream.splitMix(contents.of(from, to, message));
-        return letters.computeIfAbsent(
-                code, unused -> new Letter(letters.size(), code, from, to, message));
+        return envelopes.computeIfAbsent(
+                code, unused -> new Envelope(envelopes.size(), code, from, to, message));
     }
 
     Notes notes(List<Insight> events) {

@@ -1,9 +1,8 @@
 package dev.anachron.search.explore;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.report.DescriptionParts;
 import dev.anachron.spi.Timer;
 
@@ -39,9 +38,9 @@ public final class Counterexample {
     private String told(Step step) {
         NodeId node = node(step);
         if (step.input instanceof Input.Taken taken) {
-            Letter letter = taken.letter();
-            return node + " takes " + letter.message().text() + " from "
-                    + space.archive().sender(letter);
+            Envelope envelope = taken.envelope();
+            return node + " takes " + envelope.message().text() + " from "
+                    + space.archive().sender(envelope);
         }
         return step.input instanceof Input.Fired fired
                 ? node + "'s " + fired.timer().text() + " fires"
@@ -65,18 +64,18 @@ public final class Counterexample {
             at += stepNanos;
             NodeId node = node(step);
             if (step.input instanceof Input.Taken taken) {
-                Letter letter = taken.letter();
-                flights.arrived(space.archive().sender(letter), node, letter.number(), at);
+                Envelope envelope = taken.envelope();
+                flights.arrived(space.archive().sender(envelope), node, envelope.number(), at);
             } else if (step.input instanceof Input.Fired fired) {
                 faults.add("{ at: " + Quantities.durationText(at) + ", timeout: "
                         + timeout(node, fired.timer()) + " }");
             } else {
-                faults.add("{ at: " + Quantities.durationText(at) + ", for: " + Quantities.durationText(stepNanos / 2)
-                        + ", crash: " + node + " }");
+                faults.add("{ at: " + Quantities.durationText(at) + ", for: "
+                        + Quantities.durationText(stepNanos / 2) + ", crash: " + node + " }");
             }
             long sent = step.input instanceof Input.Restarted ? at + stepNanos / 2 : at;
-            for (Letter letter : step.sent) {
-                flights.sent(node, space.party(letter.to()).id, letter.number(), sent);
+            for (Envelope envelope : step.sent) {
+                flights.sent(node, space.party(envelope.to()).id, envelope.number(), sent);
             }
         }
         return frame.goneOn(flights.yaml(), faults, at + stepNanos)

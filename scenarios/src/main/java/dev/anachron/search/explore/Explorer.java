@@ -55,7 +55,7 @@ public final class Explorer {
         Space space = new Space(setup, bounds);
         Prologue prologue = new Prologue(space, setup);
         prologue.follow(setup, frame.seed());
-        Search search = new Search(space, prologue.state(), bounds, watcher);
+        StateSearch search = new StateSearch(space, prologue.state(), bounds, watcher);
         search.run();
         Breach breach = search.breach();
         return search.explored(

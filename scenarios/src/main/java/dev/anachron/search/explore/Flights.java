@@ -1,10 +1,8 @@
 package dev.anachron.search.explore;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Quantities;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +18,7 @@ final class Flights {
     private static final String NEVER = "never";
 
     /** A message, with its latency as far as it is known. */
-    private record Flight(int letter, long sentNanos, long latencyNanos) {}
+    private record Flight(int envelope, long sentNanos, long latencyNanos) {}
 
     private final SortedMap<String, List<Flight>> links = new TreeMap<>();
 
@@ -31,18 +29,18 @@ final class Flights {
         return copy;
     }
 
-    void sent(NodeId from, NodeId to, int letter, long atNanos) {
+    void sent(NodeId from, NodeId to, int envelope, long atNanos) {
         links.computeIfAbsent(from + "->" + to, unused -> new ArrayList<>())
-                .add(new Flight(letter, atNanos, SimTime.NEVER));
+                .add(new Flight(envelope, atNanos, SimTime.NEVER));
     }
 
     /** The first of these messages that has not arrived arrives now. */
-    void arrived(NodeId from, NodeId to, int letter, long atNanos) {
+    void arrived(NodeId from, NodeId to, int envelope, long atNanos) {
         List<Flight> flights = links.getOrDefault(from + "->" + to, List.of());
         for (int i = 0; i < flights.size(); i++) {
             Flight flight = flights.get(i);
-            if (flight.letter == letter && flight.latencyNanos == SimTime.NEVER) {
-                flights.set(i, new Flight(letter, flight.sentNanos, atNanos - flight.sentNanos));
+            if (flight.envelope == envelope && flight.latencyNanos == SimTime.NEVER) {
+                flights.set(i, new Flight(envelope, flight.sentNanos, atNanos - flight.sentNanos));
                 return;
             }
         }

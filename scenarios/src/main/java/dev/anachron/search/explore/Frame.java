@@ -1,7 +1,5 @@
 package dev.anachron.search.explore;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultKind.Shape;
 import dev.anachron.fault.Faults;
@@ -10,6 +8,7 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
@@ -65,7 +64,8 @@ record Frame(Draft draft, List<String> faults, List<String> ofNodes, long seed, 
                     && planned.forNanos() > endNanos - planned.atNanos();
             String fault = (outlasts
                             ? draft.with(
-                                    item + ".for", Quantities.durationText(endNanos - planned.atNanos()))
+                                    item + ".for",
+                                    Quantities.durationText(endNanos - planned.atNanos()))
                             : draft)
                     .text(item);
             faults.add(fault);
@@ -113,7 +113,9 @@ record Frame(Draft draft, List<String> faults, List<String> ofNodes, long seed, 
         String regions = draft.text("network.regions");
         String network = "{ latency: { in-turn: [never] }, links: " + links
                 + (regions.isEmpty() ? "" : ", regions: " + regions) + " }";
-        return with(all).with("network", network).with("duration", Quantities.durationText(durationNanos));
+        return with(all)
+                .with("network", network)
+                .with("duration", Quantities.durationText(durationNanos));
     }
 
     private static Setup setup(Scenario scenario) {

@@ -8,7 +8,7 @@ sealed interface Input {
     record Started() implements Input {}
 
     /** A message arrives. */
-    record Taken(Letter letter) implements Input {}
+    record Taken(Envelope envelope) implements Input {}
 
     /** A timer fires, at any time. */
     record Fired(Timer timer) implements Input {}

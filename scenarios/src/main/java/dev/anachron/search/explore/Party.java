@@ -49,7 +49,7 @@ final class Party {
     private final Setup.Cluster cluster;
     private final Archive archive;
     private final RandomStream chance = RandomStream.root(0);
-    private final Map<Long, Local> known = new HashMap<>();
+    private final Map<Long, LocalState> known = new HashMap<>();
 
     Party(NodeId id, int index, Setup.Cluster cluster, Archive archive) {
         this.id = id;
@@ -62,40 +62,40 @@ final class Party {
 
     /** It starts for the first time. */
     Step start() {
-        Deeds deeds = new Deeds(List.of());
-        Node node = start(List.of(), deeds);
-        Local nothing = new Local(index, 0, null, null, List.of(), List.of());
-        return step(nothing, new Input.Started(), node, deeds);
+        RecordingOutbox outbox = new RecordingOutbox(List.of());
+        Node node = start(List.of(), outbox);
+        LocalState nothing = new LocalState(index, 0, null, null, List.of(), List.of());
+        return step(nothing, new Input.Started(), node, outbox);
     }
 
-    Step take(Local from, Letter letter) {
-        Step known = from.taken.get(letter.number());
+    Step take(LocalState from, Envelope envelope) {
+        Step known = from.taken.get(envelope.number());
         if (known == null) {
-            known = follow(from, new Input.Taken(letter), new Deeds(from.timers));
-            from.taken.put(letter.number(), known);
+            known = follow(from, new Input.Taken(envelope), new RecordingOutbox(from.timers));
+            from.taken.put(envelope.number(), known);
         }
         return known;
     }
 
     /** The timer at this index fires. */
-    Step fire(Local from, int timer) {
+    Step fire(LocalState from, int timer) {
         Step known = from.fired[timer];
         if (known == null) {
             Timer fired = from.timers.get(timer);
-            Deeds deeds = new Deeds(from.timers);
-            deeds.cancelTimer(fired);
-            known = follow(from, new Input.Fired(fired), deeds);
+            RecordingOutbox outbox = new RecordingOutbox(from.timers);
+            outbox.cancelTimer(fired);
+            known = follow(from, new Input.Fired(fired), outbox);
             from.fired[timer] = known;
         }
         return known;
     }
 
-    Step restart(Local from) {
+    Step restart(LocalState from) {
         Step known = from.restarted;
         if (known == null) {
-            Deeds deeds = new Deeds(List.of());
-            Node node = start(from.saved, deeds);
-            known = step(from, new Input.Restarted(), node, deeds);
+            RecordingOutbox outbox = new RecordingOutbox(List.of());
+            Node node = start(from.saved, outbox);
+            known = step(from, new Input.Restarted(), node, outbox);
             from.restarted = known;
         }
         return known;
@@ -103,27 +103,27 @@ final class Party {
 
     // Computing the result of an event
 
-    private Step follow(Local from, Input input, Deeds deeds) {
+    private Step follow(LocalState from, Input input, RecordingOutbox outbox) {
         Node node = revive(from);
-        tell(node, input, deeds);
-        return step(from, input, node, deeds);
+        tell(node, input, outbox);
+        return step(from, input, node, outbox);
     }
 
     /** Creates the node in a given state, by repeating all its inputs since it started. */
-    Node revive(Local at) {
+    Node revive(LocalState at) {
         Deque<Input> since = new ArrayDeque<>();
-        Local start = at;
+        LocalState start = at;
         while (start.input instanceof Input.Taken || start.input instanceof Input.Fired) {
             since.push(start.input);
             start = Objects.requireNonNull(start.before);
         }
-        Deeds past = new Deeds(List.of());
+        RecordingOutbox past = new RecordingOutbox(List.of());
         Node node = start(Objects.requireNonNull(start.before).saved, past);
         since.forEach(input -> tell(node, input, past));
         return node;
     }
 
-    private Node start(List<Durable> saved, Deeds deeds) {
+    private Node start(List<Durable> saved, RecordingOutbox outbox) {
         List<NodeId> nodes = cluster.nodes();
         chance.turn(0);
         Node node = cluster.version(id)
@@ -136,45 +136,45 @@ final class Party {
                         STILL,
                         cluster.version(id).settings(),
                         saved));
-        node.start(deeds);
+        node.start(outbox);
         return node;
     }
 
-    private void tell(Node node, Input input, Deeds deeds) {
+    private void tell(Node node, Input input, RecordingOutbox outbox) {
         chance.turn(0);
         if (input instanceof Input.Taken taken) {
-            node.onMessage(archive.sender(taken.letter()), taken.letter().message(), deeds);
+            node.onMessage(archive.sender(taken.envelope()), taken.envelope().message(), outbox);
         } else if (input instanceof Input.Fired fired) {
-            node.onTimer(fired.timer(), deeds);
+            node.onTimer(fired.timer(), outbox);
         }
     }
 
-    private Step step(Local from, Input input, Node node, Deeds deeds) {
+    private Step step(LocalState from, Input input, Node node, RecordingOutbox outbox) {
         List<Durable> saved = from.saved;
-        if (!deeds.saved.isEmpty()) {
+        if (!outbox.saved.isEmpty()) {
             saved = new ArrayList<>(from.saved);
-            saved.addAll(deeds.saved);
+            saved.addAll(outbox.saved);
         }
-        long code = archive.codeOf(index, node, deeds.timers, worth(saved));
-        Local next = known.get(code);
+        long code = archive.codeOf(index, node, outbox.timers, worth(saved));
+        LocalState next = known.get(code);
         if (next == null) {
-            next = new Local(index, code, from, input, saved, deeds.timers);
+            next = new LocalState(index, code, from, input, saved, outbox.timers);
             known.put(code, next);
         }
-        Letter[] sent = deeds.sent.stream()
+        Envelope[] sent = outbox.sent.stream()
                 .filter(one -> cluster.nodes().contains(one.to()))
-                .map(one -> archive.letter(id, one.to(), one.message()))
-                .toArray(Letter[]::new);
+                .map(one -> archive.envelope(id, one.to(), one.message()))
+                .toArray(Envelope[]::new);
         boolean restarts = input instanceof Input.Restarted;
-        Notes notes = archive.notes(events(restarts, deeds.facts));
+        Notes notes = archive.notes(events(restarts, outbox.facts));
         return new Step(from, input, next, sent, notes);
     }
 
     /** The hash of a disk: that of the node's state after a start from it. */
     private long worth(List<Durable> saved) {
-        Deeds deeds = new Deeds(List.of());
-        Node node = start(saved, deeds);
-        return archive.codeOf(index, node, deeds.timers, archive.codeOf(deeds.facts));
+        RecordingOutbox outbox = new RecordingOutbox(List.of());
+        Node node = start(saved, outbox);
+        return archive.codeOf(index, node, outbox.timers, archive.codeOf(outbox.facts));
     }
 
     private List<Insight> events(boolean restarts, List<Fact> facts) {

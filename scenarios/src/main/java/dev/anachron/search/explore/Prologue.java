@@ -40,7 +40,7 @@ final class Prologue {
             run.trace().events().forEach(this::follow);
         }
         // Violations before this moment do not count.
-        state = new State(0, state.locals, state.letters, state.memory, 0, 0, 1);
+        state = new State(0, state.locals, state.envelopes, state.memory, 0, 0, 1);
     }
 
     State state() {
@@ -53,19 +53,19 @@ final class Prologue {
 
     private void follow(TraceEvent event) {
         if (event instanceof Sent sent && !sent.from().equals(sent.to())) {
-            Letter letter = space.archive().letter(sent.from(), sent.to(), sent.message());
-            flights.sent(sent.from(), sent.to(), letter.number(), sent.atNanos());
+            Envelope envelope = space.archive().envelope(sent.from(), sent.to(), sent.message());
+            flights.sent(sent.from(), sent.to(), envelope.number(), sent.atNanos());
             if (!nodes.contains(sent.from())) {
-                state = with(state.lettersAfter(-1, new Letter[] {letter}));
+                state = with(state.lettersAfter(-1, new Envelope[] {envelope}));
             }
         } else if (event instanceof Delivered delivered) {
             deliver(delivered);
         } else if (event instanceof Dropped dropped && nodes.contains(dropped.to())) {
             int lost = indexOf(dropped.from(), dropped.to(), dropped.message(), dropped);
-            state = with(state.lettersAfter(lost, new Letter[0]));
+            state = with(state.lettersAfter(lost, new Envelope[0]));
         } else if (event instanceof TimerFired fired && nodes.contains(fired.node())) {
             Party party = party(fired.node());
-            Local local = state.locals[party.index];
+            LocalState local = state.locals[party.index];
             step(-1, party.fire(local, indexOf(fired.timer(), local, fired)));
         } else if (event instanceof ProcessChanged changed && changed.change() == Change.CRASHED) {
             Party party = party(changed.node());
@@ -76,16 +76,16 @@ final class Prologue {
     private void deliver(Delivered event) {
         NodeId from = event.from();
         NodeId to = event.to();
-        Letter letter = space.archive().letter(from, to, event.message());
+        Envelope envelope = space.archive().envelope(from, to, event.message());
         if (from.equals(to)) { // an instruction of an operator
-            state = with(state.lettersAfter(-1, new Letter[] {letter}));
+            state = with(state.lettersAfter(-1, new Envelope[] {envelope}));
         } else {
-            flights.arrived(from, to, letter.number(), event.arrivedNanos());
+            flights.arrived(from, to, envelope.number(), event.arrivedNanos());
         }
         if (nodes.contains(to)) {
             int taken = indexOf(from, to, event.message(), event);
             Party party = party(to);
-            step(taken, party.take(state.locals[party.index], letter));
+            step(taken, party.take(state.locals[party.index], envelope));
         }
     }
 
@@ -93,8 +93,8 @@ final class Prologue {
         state = state.after(taken, step, space.remembered(state, step), 0);
     }
 
-    private State with(Letter[] letters) {
-        return new State(0, state.locals, letters, state.memory, 0, 0, 0);
+    private State with(Envelope[] envelopes) {
+        return new State(0, state.locals, envelopes, state.memory, 0, 0, 0);
     }
 
     private Party party(NodeId node) {
@@ -102,11 +102,11 @@ final class Prologue {
     }
 
     private int indexOf(NodeId from, NodeId to, Message message, TraceEvent event) {
-        Letter letter = space.archive().letter(from, to, message);
-        return found(Arrays.asList(state.letters).indexOf(letter), event);
+        Envelope envelope = space.archive().envelope(from, to, message);
+        return found(Arrays.asList(state.envelopes).indexOf(envelope), event);
     }
 
-    private static int indexOf(Timer timer, Local local, TraceEvent event) {
+    private static int indexOf(Timer timer, LocalState local, TraceEvent event) {
         return found(local.timers.indexOf(timer), event);
     }
 

@@ -50,14 +50,14 @@ final class Space {
 
     /** The state after all nodes have started, one after the other. */
     State start() {
-        Local[] locals = new Local[parties.size()];
-        State state = new State(0, locals, new Letter[0], promises.nothing(), 0, 0, 1);
+        LocalState[] locals = new LocalState[parties.size()];
+        State state = new State(0, locals, new Envelope[0], promises.nothing(), 0, 0, 1);
         for (Party party : parties) {
             Step start = party.start();
-            Letter[] letters = state.lettersAfter(-1, start.sent);
+            Envelope[] envelopes = state.lettersAfter(-1, start.sent);
             Memory memory = promises.after(state.memory, start.notes);
             locals[party.index] = start.next;
-            state = new State(0, locals, letters, memory, 0, 0, 1);
+            state = new State(0, locals, envelopes, memory, 0, 0, 1);
         }
         return state;
     }
@@ -71,21 +71,21 @@ final class Space {
     void visit(State state, Visitor visitor) {
         int choice = 0;
         int before = -1;
-        for (int i = 0; i < state.letters.length; i++) {
-            Letter letter = state.letters[i];
-            if (letter.number() == before) {
+        for (int i = 0; i < state.envelopes.length; i++) {
+            Envelope envelope = state.envelopes[i];
+            if (envelope.number() == before) {
                 continue; // equal messages have the same effect
             }
-            before = letter.number();
-            Local local = state.locals[letter.to()];
-            Step step = parties.get(letter.to()).take(local, letter);
+            before = envelope.number();
+            LocalState local = state.locals[envelope.to()];
+            Step step = parties.get(envelope.to()).take(local, envelope);
             // A step that changes nothing would only remove a message that may arrive later.
             if (!step.changesNothing(local) && !visitor.visit(state, choice++, step, i)) {
                 return;
             }
         }
         for (Party party : parties) {
-            Local local = state.locals[party.index];
+            LocalState local = state.locals[party.index];
             for (int i = 0; i < local.timers.size() && state.timeouts < bounds.timeouts(); i++) {
                 if (!visitor.visit(state, choice++, party.fire(local, i), -1)) {
                     return;

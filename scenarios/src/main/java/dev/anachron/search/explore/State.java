@@ -9,9 +9,9 @@ final class State {
     /** In the order of discovery, from 0. */
     final int number;
     /** The state of each party. */
-    final Local[] locals;
+    final LocalState[] locals;
     /** The messages under way, by number. A lost message stays here for ever. */
-    final Letter[] letters;
+    final Envelope[] envelopes;
 
     final Memory memory;
     /** The numbers of timers that fired and of crashes so far. */
@@ -23,15 +23,15 @@ final class State {
 
     State(
             int number,
-            Local[] locals,
-            Letter[] letters,
+            LocalState[] locals,
+            Envelope[] envelopes,
             Memory memory,
             int timeouts,
             int crashes,
             long code) {
         this.number = number;
         this.locals = locals;
-        this.letters = letters;
+        this.envelopes = envelopes;
         this.memory = memory;
         this.timeouts = timeouts;
         this.crashes = crashes;
@@ -42,14 +42,14 @@ final class State {
     long codeAfter(int taken, Step step, Memory remembered) {
         long after = code + step.code + remembered.code - memory.code;
         return taken >= 0
-                ? after - letters[taken].code()
+                ? after - envelopes[taken].code()
                 : after
                         - trouble(timeouts, crashes)
                         + trouble(timeoutsAfter(step), crashesAfter(step));
     }
 
     State after(int taken, Step step, Memory remembered, int nextNumber) {
-        Local[] next = Arrays.copyOf(locals, locals.length);
+        LocalState[] next = Arrays.copyOf(locals, locals.length);
         next[step.next.party] = step.next;
         return new State(
                 nextNumber,
@@ -76,22 +76,22 @@ final class State {
     /**
      * The messages after the one at this index is received, if there is one, and these are sent.
      */
-    Letter[] lettersAfter(int taken, Letter[] sent) {
-        int left = letters.length - (taken < 0 ? 0 : 1);
-        Letter[] after = new Letter[left + sent.length];
+    Envelope[] lettersAfter(int taken, Envelope[] sent) {
+        int left = envelopes.length - (taken < 0 ? 0 : 1);
+        Envelope[] after = new Envelope[left + sent.length];
         int count = 0;
-        for (int i = 0; i < letters.length; i++) {
+        for (int i = 0; i < envelopes.length; i++) {
             if (i != taken) {
-                after[count++] = letters[i];
+                after[count++] = envelopes[i];
             }
         }
-        for (Letter letter : sent) {
+        for (Envelope envelope : sent) {
             int place = count++;
-            while (place > 0 && after[place - 1].number() > letter.number()) {
+            while (place > 0 && after[place - 1].number() > envelope.number()) {
                 after[place] = after[place - 1];
                 place--;
             }
-            after[place] = letter;
+            after[place] = envelope;
         }
         return after;
     }

@@ -4,28 +4,28 @@ package dev.anachron.search.explore;
 final class Step {
     final Input input;
     /** The state of the party afterwards. */
-    final Local next;
+    final LocalState next;
     /** The messages that it sends, in order. */
-    final Letter[] sent;
+    final Envelope[] sent;
     /** The facts that it notes. */
     final Notes notes;
     /** The difference that the step makes to the hash of the cluster's state. */
     final long code;
 
-    Step(Local before, Input input, Local next, Letter[] sent, Notes notes) {
+    Step(LocalState before, Input input, LocalState next, Envelope[] sent, Notes notes) {
         this.input = input;
         this.next = next;
         this.sent = sent;
         this.notes = notes;
         long sum = next.code - before.code;
-        for (Letter letter : sent) {
-            sum += letter.code();
+        for (Envelope envelope : sent) {
+            sum += envelope.code();
         }
         this.code = sum;
     }
 
     /** Whether the state of the party is unchanged, and nothing was sent or noted. */
-    boolean changesNothing(Local before) {
+    boolean changesNothing(LocalState before) {
         return next == before && sent.length == 0 && notes.events().isEmpty();
     }
 }

@@ -1,13 +1,11 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Cue;
 import dev.anachron.fault.Targets;
-import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import java.util.List;
@@ -21,7 +19,7 @@ final class Action {
     /** The least common multiple of 1 to 8, so that its remainders are even and mostly independent. */
     private static final int FORMS = 840;
 
-    private final Stage stage;
+    private final Configuration configuration;
     private final RandomStream random;
     private final Disruption kind;
     private final Victim victim;
@@ -50,19 +48,19 @@ final class Action {
     }
 
     Action(FaultSampler sampler, boolean triggered, @Nullable Tree until) {
-        this.stage = sampler.stage();
+        this.configuration = sampler.configuration();
         this.random = sampler.random();
         // A restart right after an event shows whether the node has saved what it did.
         boolean restarts = triggered
-                && stage.disruptions().contains(Disruption.RESTART)
+                && configuration.disruptions().contains(Disruption.RESTART)
                 && random.chance(0.12);
-        this.kind = restarts ? Disruption.RESTART : random.pick(stage.disruptions());
+        this.kind = restarts ? Disruption.RESTART : random.pick(configuration.disruptions());
         boolean leads = sampler.vocabulary().cues().contains(Cue.ELECTION);
         boolean ofFollower = kind == Disruption.TIMEOUT || kind == Disruption.TRANSFER;
         boolean ofAnyParty =
                 kind == Disruption.PAUSE || kind == Disruption.PARTITION || kind.isOfMessages();
         if (ofAnyParty
-                && !stage.calm().clients().isEmpty()
+                && !configuration.calm().clients().isEmpty()
                 && random.chance(kind == Disruption.PAUSE ? 0.3 : 0.07)) {
             this.victim = Victim.CLIENT;
         } else if (restarts || (triggered && random.chance(ofFollower ? 0.15 : 0.65))) {
@@ -77,8 +75,8 @@ final class Action {
         this.bothWays = kind.isOfMessages() && random.chance(0.3);
         this.type = !bothWays && !types.isEmpty() && random.chance(0.4) ? random.pick(types) : null;
         this.scaleNanos = (bothWays && random.chance(0.6)
-                        ? 2 * stage.scales().timeoutNanos()
-                        : stage.scales().scaleNanos(random))
+                        ? 2 * configuration.scales().timeoutNanos()
+                        : configuration.scales().scaleNanos(random))
                 * (until == null ? 1 : 2);
         this.until = kind.lasts() ? until : null;
     }
@@ -101,7 +99,8 @@ final class Action {
         }
         // The target is heard for a little longer than it hears, so that answers to it are caught.
         long laterNanos = Times.moment(
-                random.between(0, 2 * stage.scales().gapNanos()), stage.scales().latencyNanos());
+                random.between(0, 2 * configuration.scales().gapNanos()),
+                configuration.scales().latencyNanos());
         Tree outgoing = between(messages, target, "all");
         return List.of(
                 strike(atNanos, event, afterNanos, between(messages, "all", target)),
@@ -140,14 +139,15 @@ final class Action {
     }
 
     private String target(List<String> nodes) {
-        Shards shards = stage.calm().cluster().shards();
+        Shards shards = configuration.calm().cluster().shards();
         return switch (victim) {
             case IT -> Targets.IT;
             case LEADER ->
                 shards.divided()
                         ? Targets.of("leader", random.pick(shards.all()).name())
                         : "leader";
-            case CLIENT -> random.pick(stage.calm().clients()).settings().id().name();
+            case CLIENT ->
+                random.pick(configuration.calm().clients()).settings().id().name();
             case FIRST -> nodes.get(0);
             case SECOND -> nodes.get(Math.min(1, nodes.size() - 1));
         };
@@ -172,7 +172,7 @@ final class Action {
                                         ? spread()
                                         : Times.length(
                                                 form % 5 == 2
-                                                        ? stage.scales().scaleNanos(random)
+                                                        ? configuration.scales().scaleNanos(random)
                                                         : random.between(
                                                                 scaleNanos / 3, scaleNanos))));
             case DUPLICATE ->
@@ -198,8 +198,8 @@ final class Action {
         return TREES.map(
                 "uniform",
                 "1us.."
-                        + Times.length(
-                                Math.max(2 * SimTime.MICRO, stage.scales().scaleNanos(random))));
+                        + Times.length(Math.max(
+                                2 * SimTime.MICRO, configuration.scales().scaleNanos(random))));
     }
 
     private @Nullable Object partition(String target, List<String> two, List<String> nodes) {
@@ -239,7 +239,7 @@ final class Action {
                         "on",
                         target,
                         "jump",
-                        sign + Times.length(stage.scales().scaleNanos(random)));
+                        sign + Times.length(configuration.scales().scaleNanos(random)));
     }
 
     private Tree membership(String target, List<String> two, List<String> nodes) {
@@ -252,7 +252,7 @@ final class Action {
     }
 
     private Tree treason() {
-        String traitor = random.pick(stage.traitors());
+        String traitor = random.pick(configuration.traitors());
         return switch (form % 7) {
             case 0, 1, 2 -> TREES.map("on", traitor, "equivocate", "50%");
             case 3, 4 -> TREES.map("on", traitor, "forge", form % 2 == 0 ? "100%" : "30%");

@@ -84,7 +84,7 @@ final class Coverage {
         return visit.runs
                 * (4
                         + (double) visit.atNanos
-                                / visit.experiment.stage().scales().gapNanos());
+                                / visit.experiment.configuration().scales().gapNanos());
     }
 
     Set<Long> states() {

@@ -1,11 +1,10 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.convergence.Convergence;
 import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 
 import java.util.Comparator;
@@ -21,7 +20,7 @@ import java.util.stream.Collectors;
  * @param faults in the order of their {@code at}
  * @param endNanos the moment after which no fault begins to wait
  */
-record Experiment(Stage stage, long seed, List<Strike> faults, long endNanos) {
+record Experiment(Configuration configuration, long seed, List<Strike> faults, long endNanos) {
 
     private static final int KEYS_AT_MOST = 4;
 
@@ -41,7 +40,8 @@ record Experiment(Stage stage, long seed, List<Strike> faults, long endNanos) {
 
     /** The scenario. It is long enough for faults that strike late, and for the quiet time after them. */
     Draft draft(Subject subject) {
-        Draft draft = stage.draft()
+        Draft draft = configuration
+                .draft()
                 .with("seed", FaultSampler.TREES.of(seed))
                 .with(
                         "duration",
@@ -52,7 +52,7 @@ record Experiment(Stage stage, long seed, List<Strike> faults, long endNanos) {
                 subject.withFinalReads(draft, lastNanos + subject.longestTimeoutNanos());
         if (asWritten.isPresent()) {
             draft = asWritten.get();
-        } else if (stage.finalReads()) {
+        } else if (configuration.finalReads()) {
             Set<String> keys = subject.calibration.commands().stream()
                     .map(Command::key)
                     .distinct()
@@ -60,7 +60,7 @@ record Experiment(Stage stage, long seed, List<Strike> faults, long endNanos) {
                     .collect(Collectors.toCollection(TreeSet::new));
             draft = Load.withFinalReads(
                     draft,
-                    stage.calm(),
+                    configuration.calm(),
                     keys,
                     endNanos,
                     endNanos + Math.max(subject.quietNanos(), Convergence.QUIET_NANOS) * 3 / 2);

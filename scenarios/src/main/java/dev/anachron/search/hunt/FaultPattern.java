@@ -13,7 +13,7 @@ final class FaultPattern {
 
     private static final Trees TREES = FaultSampler.TREES;
 
-    private final Stage stage;
+    private final Configuration configuration;
     private final Vocabulary vocabulary;
     private final RandomStream random;
 
@@ -29,13 +29,17 @@ final class FaultPattern {
     private final List<Action> actions = new ArrayList<>();
 
     FaultPattern(FaultSampler sampler) {
-        this.stage = sampler.stage();
+        this.configuration = sampler.configuration();
         this.vocabulary = sampler.vocabulary();
         this.random = sampler.random();
         this.event = random.chance(0.6) ? event() : null;
         this.each = event != null && random.chance(0.5);
         this.afterNanos = random.pick(List.of(
-                0L, 0L, 0L, 3 * stage.scales().latencyNanos(), stage.scales().gapNanos()));
+                0L,
+                0L,
+                0L,
+                3 * configuration.scales().latencyNanos(),
+                configuration.scales().gapNanos()));
         int count = random.pick(List.of(1, 1, 1, 2, 2, 3));
         for (int i = 0; i < count; i++) {
             actions.add(new Action(sampler, event != null, random.chance(0.2) ? event() : null));
@@ -60,11 +64,11 @@ final class FaultPattern {
         for (int i = 1; i <= times; i++) {
             long atNanos = Times.moment(
                     each || i == 1 ? firstNanos : fromNanos + random.between(0, spanNanos),
-                    stage.scales().latencyNanos());
+                    configuration.scales().latencyNanos());
             Tree.Mapping when =
                     event != null && each && i > 1 ? event.with(TREES.entry("nth", i)) : event;
             long laterNanos = random.between(0, afterNanos);
-            List<String> nodes = random.shuffled(stage.nodes());
+            List<String> nodes = random.shuffled(configuration.nodes());
             for (Action action : actions) {
                 strikes.addAll(action.strikes(atNanos, when, laterNanos, nodes));
             }

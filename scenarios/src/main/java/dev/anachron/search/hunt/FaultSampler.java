@@ -1,13 +1,11 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.Targets;
-import dev.anachron.load.Draft;
 import dev.anachron.load.section.Parties;
-import dev.anachron.text.Place;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Trees;
+import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +15,7 @@ import java.util.stream.Stream;
  * Draws the faults of experiments. An experiment has few {@link FaultPattern}s and repeats them, since a mistake that needs the same
  * coincidence twice hardly shows among faults of all kinds (Groce and others, "Swarm Testing", ISSTA 2012).
  */
-record FaultSampler(Stage stage, Vocabulary vocabulary, RandomStream random) {
+record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomStream random) {
 
     static final Trees TREES = new Trees(Place.option("the hunt"));
 
@@ -25,11 +23,11 @@ record FaultSampler(Stage stage, Vocabulary vocabulary, RandomStream random) {
 
     /** An experiment that has nothing in common with earlier ones. */
     Experiment fresh() {
-        TimeScales scales = stage.scales();
+        TimeScales scales = configuration.scales();
         long fromNanos = random.chance(0.5) ? 0 : random.between(0, 2 * scales.timeoutNanos());
         RandomStream ofLeaders = random.child("leaders");
-        if (LeaderChanges.arePossible(stage, vocabulary) && ofLeaders.chance(0.4)) {
-            return new LeaderChanges(stage, ofLeaders).experiment();
+        if (LeaderChanges.arePossible(configuration, vocabulary) && ofLeaders.chance(0.4)) {
+            return new LeaderChanges(configuration, ofLeaders).experiment();
         }
         return drawn(
                 random.between(1, 999_999),
@@ -46,23 +44,27 @@ record FaultSampler(Stage stage, Vocabulary vocabulary, RandomStream random) {
         return drawn(
                 parent.seed(),
                 before,
-                fromNanos + stage.scales().latencyNanos(),
-                stage.scales().gapNanos() * random.between(2, 10));
+                fromNanos + configuration.scales().latencyNanos(),
+                configuration.scales().gapNanos() * random.between(2, 10));
     }
 
     /** An experiment with the faults of another one up to a moment, and other chances. Triggers find similar moments in it. */
     Experiment reseeded(Experiment parent, long untilNanos) {
         Experiment continued = continued(parent, untilNanos);
         return new Experiment(
-                stage, random.between(1, 999_999), continued.faults(), continued.endNanos());
+                configuration,
+                random.between(1, 999_999),
+                continued.faults(),
+                continued.endNanos());
     }
 
     private Experiment drawn(
             long seed, List<Experiment.Strike> before, long fromNanos, long spanNanos) {
         List<Experiment.Strike> faults = new ArrayList<>(before);
-        long gaps = Math.max(1, spanNanos / stage.scales().gapNanos());
-        int patterns =
-                stage.disruptions().isEmpty() ? 0 : random.pick(List.of(1, 2, 2, 3, 3, 4, 5));
+        long gaps = Math.max(1, spanNanos / configuration.scales().gapNanos());
+        int patterns = configuration.disruptions().isEmpty()
+                ? 0
+                : random.pick(List.of(1, 2, 2, 3, 3, 4, 5));
         for (int i = 0; i < patterns; i++) {
             int times = (int) random.between(1, Math.max(2, Math.min(20, 3 * gaps / patterns)));
             faults.addAll(new FaultPattern(this).strikes(fromNanos, spanNanos, times));
@@ -72,20 +74,21 @@ record FaultSampler(Stage stage, Vocabulary vocabulary, RandomStream random) {
         }
         limit(faults, Disruption.DUPLICATE);
         limit(faults, Disruption.BYZANTINE);
-        long endNanos = Times.moment(fromNanos + spanNanos, stage.scales().latencyNanos());
-        if (!stage.finalReads() && random.chance(0.3)) {
+        long endNanos =
+                Times.moment(fromNanos + spanNanos, configuration.scales().latencyNanos());
+        if (!configuration.finalReads() && random.chance(0.3)) {
             faults.addAll(forGood(fromNanos + spanNanos / 2, endNanos));
         }
-        return new Experiment(stage, seed, faults, endNanos);
+        return new Experiment(configuration, seed, faults, endNanos);
     }
 
     /** Mild faults of all links that last as long as the others strike, so that they coincide with each of them. */
     private List<Experiment.Strike> background(long fromNanos, long spanNanos) {
-        TimeScales scales = stage.scales();
+        TimeScales scales = configuration.scales();
         long atNanos = Times.moment(fromNanos, scales.latencyNanos());
         List<Experiment.Strike> strikes = new ArrayList<>();
         for (Disruption kind : List.of(Disruption.LOSS, Disruption.DUPLICATE, Disruption.REORDER)) {
-            if (stage.disruptions().contains(kind) && random.chance(0.2)) {
+            if (configuration.disruptions().contains(kind) && random.chance(0.2)) {
                 String share = random.pick(
                         kind == Disruption.DUPLICATE
                                 ? List.of("30%", "80%")
@@ -123,18 +126,20 @@ record FaultSampler(Stage stage, Vocabulary vocabulary, RandomStream random) {
     /** Faults that leave a minority broken (TigerBeetle, "Simulation Testing For Liveness", 2023). */
     private List<Experiment.Strike> forGood(long fromNanos, long untilNanos) {
         List<Disruption> ways = Stream.of(Disruption.CRASH, Disruption.PAUSE, Disruption.PARTITION)
-                .filter(stage.disruptions()::contains)
+                .filter(configuration.disruptions()::contains)
                 .toList();
-        int spare = ways.isEmpty() ? 0 : Math.max(0, Demands.spareNodes(stage.calm()));
+        int spare =
+                ways.isEmpty() ? 0 : Math.max(0, RequiredPromises.spareNodes(configuration.calm()));
         List<String> victims = random.shuffled(Parties.names(
-                        random.pick(stage.calm().cluster().shards().all()).nodes()))
+                        random.pick(configuration.calm().cluster().shards().all())
+                                .nodes()))
                 .subList(0, spare);
-        boolean partial = Demands.liveness(stage.calm()).despitePartialLinks();
+        boolean partial = RequiredPromises.liveness(configuration.calm()).despitePartialLinks();
         List<Experiment.Strike> strikes = new ArrayList<>();
         for (String victim : victims) {
             long atNanos = Times.moment(
                     random.between(Math.min(fromNanos, untilNanos), untilNanos),
-                    stage.scales().latencyNanos());
+                    configuration.scales().latencyNanos());
             Disruption way = partial && random.chance(0.6) && ways.contains(Disruption.PARTITION)
                     ? Disruption.PARTITION
                     : random.pick(ways);
@@ -150,7 +155,7 @@ record FaultSampler(Stage stage, Vocabulary vocabulary, RandomStream random) {
 
     /** A node that is cut off is so from clients, too. Otherwise it could keep them from the others. */
     private Object cut(String victim, boolean partial) {
-        List<String> rest = stage.calm().clients().isEmpty()
+        List<String> rest = configuration.calm().clients().isEmpty()
                 ? List.of(Targets.OTHERS)
                 : List.of(Targets.OTHERS, Targets.CLIENTS);
         return switch (partial ? random.nextInt(3) : 0) {

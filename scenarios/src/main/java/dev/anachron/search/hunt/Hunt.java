@@ -6,11 +6,11 @@ import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.report.Doubt;
 import dev.anachron.report.SearchOutcome;
-import dev.anachron.search.shrink.Shrink;
-import dev.anachron.search.shrink.Specimen;
 import dev.anachron.search.parallel.Engine;
 import dev.anachron.search.parallel.EngineException;
 import dev.anachron.search.parallel.InOrder;
+import dev.anachron.search.shrink.Shrink;
+import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design.Part;
 import java.util.ArrayList;
@@ -49,23 +49,26 @@ public final class Hunt {
         }
 
         /** A run has failed. An earlier one that is still under way may take its place. */
-        default void seen(Sighting sighting) {}
+        default void seen(FailedRun failedRun) {}
 
         /** A round has ended. */
-        default void counted(Tried tried, List<Sighting> findings) {}
+        default void counted(HuntStatistics statistics, List<FailedRun> findings) {}
     }
 
     /**
      * The result of a hunt.
      *
-     * @param sightings the first run for each cause
-     * @param lookalikes runs that may share a cause with one of those, but do not {@linkplain Sighting#repeats repeat} it
+     * @param failedRuns the first run for each cause
+     * @param lookalikes runs that may share a cause with one of those, but do not {@linkplain FailedRun#repeats repeat} it
      * @param doubts why the runs prove too little if there is no finding
      */
     public record Result(
-            Tried tried, List<Sighting> sightings, List<Sighting> lookalikes, List<Doubt> doubts) {
+            HuntStatistics statistics,
+            List<FailedRun> failedRuns,
+            List<FailedRun> lookalikes,
+            List<Doubt> doubts) {
         public SearchOutcome outcome() {
-            return SearchOutcome.of(!sightings.isEmpty(), doubts);
+            return SearchOutcome.of(!failedRuns.isEmpty(), doubts);
         }
     }
 
@@ -83,7 +86,7 @@ public final class Hunt {
     /** The promises of the protocol that are not judged, since the scenario does not meet their preconditions. Other
      * isolation levels than the chosen one go without saying. */
     public List<String> unpromised() {
-        List<String> judged = subject.demands.rows(subject.calm).stream()
+        List<String> judged = subject.requiredPromises.rows(subject.calm).stream()
                 .flatMap(row -> row.promises().stream())
                 .toList();
         return subject.calm.cluster().protocol().promises().stream()
@@ -98,9 +101,9 @@ public final class Hunt {
 
     /** The promises that are judged only because the user names them, although the protocol states others. */
     public List<String> unstated() {
-        List<Demands.Row> rows = subject.demands.rows(subject.calm);
+        List<RequiredPromises.Row> rows = subject.requiredPromises.rows(subject.calm);
         List<String> stated = rows.stream()
-                .filter(Demands.Row::stated)
+                .filter(RequiredPromises.Row::stated)
                 .flatMap(row -> row.promises().stream())
                 .toList();
         return rows.stream()
@@ -132,29 +135,29 @@ public final class Hunt {
             throws InterruptedException {
         Rounds rounds = new Rounds(written, subject);
         rounds.watchedBy(watcher);
-        Tried tried = new Tried();
-        List<Sighting> causes = new ArrayList<>();
-        List<Sighting> lookalikes = new ArrayList<>();
-        List<Sighting> all = new ArrayList<>();
+        HuntStatistics statistics = new HuntStatistics();
+        List<FailedRun> causes = new ArrayList<>();
+        List<FailedRun> lookalikes = new ArrayList<>();
+        List<FailedRun> all = new ArrayList<>();
         try (Engine.Crew<Round, Round.Result> crew = engine.crew(rounds, master, jobs)) {
             new InOrder<>(crew.jobs(), new Schedule(seed, budget, rounds, crew))
                     .run(0, Budget.UNLIMITED, (index, result) -> {
-                        tried.add(result.tried());
-                        for (Sighting sighting : result.sightings()) {
-                            if (all.stream().noneMatch(sighting::sharesCauseWith)) {
-                                causes.add(sighting);
-                            } else if (all.stream().noneMatch(sighting::repeats)) {
-                                lookalikes.add(sighting);
+                        statistics.add(result.statistics());
+                        for (FailedRun failedRun : result.failedRuns()) {
+                            if (all.stream().noneMatch(failedRun::sharesCauseWith)) {
+                                causes.add(failedRun);
+                            } else if (all.stream().noneMatch(failedRun::repeats)) {
+                                lookalikes.add(failedRun);
                             }
                             if (all.stream()
-                                    .noneMatch(known -> known.symptom().isLike(sighting.symptom())
-                                            && known.broken().equals(sighting.broken())
-                                            && known.suffered().equals(sighting.suffered()))) {
-                                all.add(sighting);
+                                    .noneMatch(known -> known.symptom().isLike(failedRun.symptom())
+                                            && known.broken().equals(failedRun.broken())
+                                            && known.suffered().equals(failedRun.suffered()))) {
+                                all.add(failedRun);
                             }
                         }
-                        watcher.counted(tried, causes);
-                        return result.tried().runs() > 0
+                        watcher.counted(statistics, causes);
+                        return result.statistics().runs() > 0
                                 && (causes.isEmpty() || subject.scope.all());
                     });
         } catch (IllegalStateException e) {
@@ -162,7 +165,8 @@ public final class Hunt {
         } finally {
             rounds.end();
         }
-        return new Result(tried, causes, lookalikes, tried.doubts(subject.scope.promises()));
+        return new Result(
+                statistics, causes, lookalikes, statistics.doubts(subject.scope.promises()));
     }
 
     /** The rounds of one part in their order. A round after the end of the budget has no runs. */
@@ -190,7 +194,7 @@ public final class Hunt {
         public Round.Result result(long task) {
             Round round = round(task);
             return round.runs() == 0 || round.nanos() <= 0
-                    ? new Round.Result(new Tried(), List.of())
+                    ? new Round.Result(new HuntStatistics(), List.of())
                     : crew.run(List.of(round)).get(0);
         }
 
@@ -210,15 +214,15 @@ public final class Hunt {
         }
     }
 
-    /** The smallest scenario with the symptom of a sighting. */
-    public Draft smallest(Sighting sighting, int jobs, Shrink.Watcher watcher) {
-        return new Reduction(subject, sighting.symptom(), written.rewritten(sighting.yaml()))
+    /** The smallest scenario with the symptom of a failed run. */
+    public Draft smallest(FailedRun failedRun, int jobs, Shrink.Watcher watcher) {
+        return new Reduction(subject, failedRun.symptom(), written.rewritten(failedRun.yaml()))
                 .smallest(jobs, watcher);
     }
 
-    /** Runs the smallest scenario of a sighting for its story and its page; empty if the simulation cannot go on in it. */
-    public Optional<Specimen> told(Sighting sighting, Draft smallest, TraceStores stores)
+    /** Runs the smallest scenario of a failed run for its story and its page; empty if the simulation cannot go on in it. */
+    public Optional<Specimen> told(FailedRun failedRun, Draft smallest, TraceStores stores)
             throws InvalidScenarioException {
-        return new Reduction(subject, sighting.symptom(), smallest).told(stores);
+        return new Reduction(subject, failedRun.symptom(), smallest).told(stores);
     }
 }

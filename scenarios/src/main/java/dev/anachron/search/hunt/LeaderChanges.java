@@ -1,11 +1,9 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.Cue;
 import dev.anachron.fault.Targets;
-import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.spi.Request;
@@ -17,7 +15,7 @@ import java.util.List;
  * Faults for each of several leaders in a row: a partition, or a handover to the next. So every
  * leader leaves work half done for the next, as in figure 8 of the Raft paper (Bano and others, "Twins", 2020).
  */
-record LeaderChanges(Stage stage, RandomStream random) {
+record LeaderChanges(Configuration configuration, RandomStream random) {
 
     private static final Trees TREES = FaultSampler.TREES;
     private static final Tree.Mapping ELECTION = TREES.map("event", Cue.ELECTION.text());
@@ -27,29 +25,30 @@ record LeaderChanges(Stage stage, RandomStream random) {
 
     private static final int HANDOVERS = 8;
 
-    static boolean arePossible(Stage stage, Vocabulary vocabulary) {
+    static boolean arePossible(Configuration configuration, Vocabulary vocabulary) {
         return vocabulary.cues().contains(Cue.ELECTION)
-                && stage.disruptions().contains(Disruption.PARTITION)
-                && stage.nodes().size() > 2
-                && !stage.calm().cluster().shards().divided();
+                && configuration.disruptions().contains(Disruption.PARTITION)
+                && configuration.nodes().size() > 2
+                && !configuration.calm().cluster().shards().divided();
     }
 
     Experiment experiment() {
-        long timeoutNanos = stage.scales().timeoutNanos();
+        long timeoutNanos = configuration.scales().timeoutNanos();
         long atNanos = moment(random.between(timeoutNanos / 2, 3 * timeoutNanos));
-        boolean handsOver =
-                stage.disruptions().containsAll(List.of(Disruption.HOLD, Disruption.TRANSFER))
-                        && !stage.calm().clients().isEmpty()
-                        && random.chance(0.4);
+        boolean handsOver = configuration
+                        .disruptions()
+                        .containsAll(List.of(Disruption.HOLD, Disruption.TRANSFER))
+                && !configuration.calm().clients().isEmpty()
+                && random.chance(0.4);
         return new Experiment(
-                stage,
+                configuration,
                 random.between(1, 999_999),
                 handsOver ? handovers(atNanos) : partitions(atNanos),
                 moment(atNanos + 8 * timeoutNanos));
     }
 
     private long moment(long nanos) {
-        return Times.moment(nanos, stage.scales().latencyNanos());
+        return Times.moment(nanos, configuration.scales().latencyNanos());
     }
 
     /** Each leader is cut off until the next is elected, and may keep a change of members to itself. */
@@ -62,20 +61,22 @@ record LeaderChanges(Stage stage, RandomStream random) {
             if (when != null && random.chance(0.5)) {
                 when = when.with(TREES.entry(
                         "after",
-                        Times.length(random.between(0, 10 * stage.scales().latencyNanos()))));
+                        Times.length(
+                                random.between(0, 10 * configuration.scales().latencyNanos()))));
             }
             Tree.Mapping start = TREES.map("at", Quantities.durationText(atNanos), "when", when);
             String leader = when == null ? "leader" : Targets.IT;
-            List<String> side = stage.nodes().size() > 3 && random.chance(0.5)
-                    ? List.of(leader, random.pick(stage.nodes()))
+            List<String> side = configuration.nodes().size() > 3 && random.chance(0.5)
+                    ? List.of(leader, random.pick(configuration.nodes()))
                     : List.of(leader);
             Tree.Mapping cut = start.with(TREES.entry("until", ELECTION))
-                    .with(TREES.entry("for", Times.length(3 * stage.scales().timeoutNanos())));
+                    .with(TREES.entry(
+                            "for", Times.length(3 * configuration.scales().timeoutNanos())));
             strikes.add(strike(
                     atNanos, cut, Disruption.PARTITION, List.of(side, List.of(Targets.OTHERS))));
-            if (stage.disruptions().contains(Disruption.MEMBERSHIP) && random.chance(0.5)) {
+            if (configuration.disruptions().contains(Disruption.MEMBERSHIP) && random.chance(0.5)) {
                 Tree change = TREES.map(
-                        random.chance(0.8) ? "remove" : "add", random.pick(stage.nodes()));
+                        random.chance(0.8) ? "remove" : "add", random.pick(configuration.nodes()));
                 strikes.add(strike(atNanos, start, Disruption.MEMBERSHIP, change));
             }
         }
@@ -85,7 +86,7 @@ record LeaderChanges(Stage stage, RandomStream random) {
     /** Each leader hands over while it works on a request, and gets the other nodes' messages only later. */
     private List<Experiment.Strike> handovers(long fromNanos) {
         List<Experiment.Strike> strikes = new ArrayList<>();
-        long timeoutNanos = stage.scales().timeoutNanos();
+        long timeoutNanos = configuration.scales().timeoutNanos();
         long atNanos = fromNanos;
         for (int i = 0; i < HANDOVERS; i++) {
             long forNanos = random.between(timeoutNanos / 4, timeoutNanos);
@@ -95,7 +96,8 @@ record LeaderChanges(Stage stage, RandomStream random) {
                     start.with(TREES.entry("for", Times.length(forNanos))),
                     Disruption.HOLD,
                     TREES.map("from", "all", "to", "leader")));
-            strikes.add(strike(atNanos, start, Disruption.TRANSFER, random.pick(stage.nodes())));
+            strikes.add(strike(
+                    atNanos, start, Disruption.TRANSFER, random.pick(configuration.nodes())));
             atNanos = moment(atNanos + forNanos + timeoutNanos / 2);
         }
         return strikes;

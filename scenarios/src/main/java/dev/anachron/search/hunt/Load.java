@@ -1,13 +1,12 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ReadPolicies;
 import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Setup;
@@ -165,7 +164,9 @@ final class Load {
                         "rate",
                         Digits.text(Math.max(0.01, perSecond), perSecond < 3 ? 2 : 0) + "/s"))
                 .with(TREES.entry(
-                        "retry", Quantities.durationText(Demands.retries(plan) ? retryNanos : timeoutNanos)))
+                        "retry",
+                        Quantities.durationText(
+                                RequiredPromises.retries(plan) ? retryNanos : timeoutNanos)))
                 .with(TREES.entry("timeout", Quantities.durationText(timeoutNanos)));
     }
 

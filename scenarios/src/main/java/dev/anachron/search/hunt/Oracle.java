@@ -12,13 +12,13 @@ import dev.anachron.engine.Observer;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Limits;
-import dev.anachron.scenario.Setup;
 import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.BoundedRun;
 import dev.anachron.run.bounded.Promises;
 import dev.anachron.run.bounded.Recording;
 import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.run.bounded.RunResult;
+import dev.anachron.scenario.Setup;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.trace.Aftermath;
 import dev.anachron.trace.FaultType;
@@ -59,7 +59,7 @@ record Oracle(Subject subject) {
     }
 
     private RunResult judge(Setup setup, long seed, @Nullable Coverage coverage, RunLimits limits) {
-        List<String> promises = subject.demands.promises(setup);
+        List<String> promises = subject.requiredPromises.promises(setup);
         Monitor monitor = new Monitor(
                 subject,
                 setup,
@@ -83,11 +83,12 @@ record Oracle(Subject subject) {
         boolean removes = setup.faults().stream()
                 .anyMatch(planned -> planned.fault().type() == FaultType.REMOVAL);
         boolean disordered = setup.cluster().protocol().reliesOnOrder()
-                && Demands.failures(setup).contains(FailureMode.REORDERING);
+                && RequiredPromises.failures(setup).contains(FailureMode.REORDERING);
         return !disordered
                 && setup.script().isEmpty()
-                && away <= Demands.spareNodes(setup)
-                && (!removes || (away == 0 && Demands.liveness(setup).despitePartialLinks()));
+                && away <= RequiredPromises.spareNodes(setup)
+                && (!removes
+                        || (away == 0 && RequiredPromises.liveness(setup).despitePartialLinks()));
     }
 
     private Assessment assessed(Run run, List<String> promises, Monitor monitor) {
@@ -124,8 +125,8 @@ record Oracle(Subject subject) {
     private Map<String, Verdict> verdicts(List<String> promises, Dossier run, Monitor monitor) {
         List<Checker> checkers = checkers(promises.stream()
                 .filter(promise -> !Guard.PROMISES.contains(promise))
-                .filter(promise ->
-                        !Demands.needsFinalReads(promise) || hasSettled(run, monitor.recovery))
+                .filter(promise -> !RequiredPromises.needsFinalReads(promise)
+                        || hasSettled(run, monitor.recovery))
                 .toList());
         Map<String, Verdict> verdicts =
                 new LinkedHashMap<>(CheckerRunner.judge(checkers, run, List.of()));
@@ -158,7 +159,7 @@ record Oracle(Subject subject) {
         Promises all = run -> new Assessment(
                 run,
                 CheckerRunner.judge(
-                        checkers(subject.demands.promises(setup)),
+                        checkers(subject.requiredPromises.promises(setup)),
                         new Dossier(run.history(), run.trace()),
                         List.of()),
                 null,

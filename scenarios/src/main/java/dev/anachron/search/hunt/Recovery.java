@@ -7,11 +7,11 @@ import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.client.ReadPolicies;
 import dev.anachron.history.Operation;
+import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.PlannedFault;
-import dev.anachron.run.bounded.Symptom;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.AppliedEntries;
 import dev.anachron.trace.FaultType;
@@ -91,7 +91,7 @@ final class Recovery {
         }
         this.catchesUp = !kinds.isEmpty()
                 && forGood.isEmpty()
-                && Demands.liveness(setup).catchesUp()
+                && RequiredPromises.liveness(setup).catchesUp()
                 && !setup.cluster().shards().divided()
                 && setup.faults().stream()
                         .noneMatch(one -> one.fault().type() == FaultType.REMOVAL);
@@ -106,7 +106,7 @@ final class Recovery {
                 || !cluster.shards().routers().isEmpty()
                 || (settings.policy() != ReadPolicies.STICKY
                         && settings.sees().size() == cluster.nodes().size());
-        boolean hasTime = !Demands.retries(client)
+        boolean hasTime = !RequiredPromises.retries(client)
                 || settings.timeoutNanos() / settings.retryNanos()
                         >= Math.min(shard.nodes().size(), NODES_ASKED);
         return client.workload() != null && finds && hasTime;

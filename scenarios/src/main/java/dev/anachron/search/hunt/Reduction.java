@@ -9,11 +9,11 @@ import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.section.ClusterReader;
 import dev.anachron.report.Limits;
-import dev.anachron.search.shrink.Shrink;
-import dev.anachron.search.shrink.Specimen;
+import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
-import dev.anachron.run.bounded.Symptom;
+import dev.anachron.search.shrink.Shrink;
+import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.FaultType;
 

@@ -34,5 +34,6 @@ public record Round(long seed, long index, long first, long runs, long nanos)
     }
 
     /** The result of a round. */
-    public record Result(Tried tried, List<Sighting> sightings) implements Serializable {}
+    public record Result(HuntStatistics statistics, List<FailedRun> failedRuns)
+            implements Serializable {}
 }

@@ -1,8 +1,8 @@
 package dev.anachron.search.hunt;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.load.Draft;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.search.parallel.Tasks;
 
 import java.util.List;
@@ -16,7 +16,7 @@ final class Rounds implements Tasks<Round, Round.Result> {
 
     private final Draft written;
     private final Subject subject;
-    private final Map<Long, Search> running = new ConcurrentHashMap<>();
+    private final Map<Long, RoundRunner> running = new ConcurrentHashMap<>();
 
     private volatile Hunt.Watcher watcher = new Hunt.Watcher() {};
     private volatile boolean over;
@@ -48,7 +48,7 @@ final class Rounds implements Tasks<Round, Round.Result> {
     @Override
     public Round.Result result(Round round) {
         long begunNanos = System.nanoTime();
-        Search search = new Search(subject, round);
+        RoundRunner search = new RoundRunner(subject, round);
         running.put(round.index(), search);
         try {
             return search.run(
@@ -63,16 +63,16 @@ final class Rounds implements Tasks<Round, Round.Result> {
 
     @Override
     public Round.Result givenUp(Round round) {
-        Search search = running.get(round.index());
+        RoundRunner search = running.get(round.index());
         return search == null
-                ? new Round.Result(new Tried(), List.of())
+                ? new Round.Result(new HuntStatistics(), List.of())
                 : search.hung("virtual time has stood still for " + PATIENCE_SECONDS
                         + " s of real time; does a handler loop for ever?");
     }
 
     @Override
     public boolean progresses(Round round) {
-        Search search = running.get(round.index());
+        RoundRunner search = running.get(round.index());
         return search == null || search.progresses();
     }
 

@@ -1,7 +1,5 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -15,12 +13,11 @@ import dev.anachron.fault.membership.Membership;
 import dev.anachron.fault.membership.Transfer;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.text.Nearest;
 import dev.anachron.load.SingleClients;
+import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.section.ClusterReader;
 import dev.anachron.load.section.FinalReadsReader;
-import dev.anachron.load.document.ScenarioReader;
-import dev.anachron.text.Place;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.report.Limits;
@@ -29,6 +26,8 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.spi.Setting;
+import dev.anachron.text.Nearest;
+import dev.anachron.text.Place;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Storm;
 import java.util.ArrayList;
@@ -73,7 +72,7 @@ final class Subject {
     final Scope scope;
     final Draft draft;
     final Setup calm;
-    final Demands demands;
+    final RequiredPromises requiredPromises;
     final Calibration calibration;
 
     /** The promises about numbers. */
@@ -119,8 +118,10 @@ final class Subject {
                 calibration.timeoutsNanos(calm.cluster(), draft.keys("cluster.settings"));
         this.limits =
                 limits(expected, written.at("faults") == null && written.at("nemesis") == null);
-        this.demands = new Demands(scope, checkers(expected), calibration.commands());
-        this.stated = limits.isEmpty() && demands.rows(calm).stream().allMatch(Demands.Row::stated);
+        this.requiredPromises =
+                new RequiredPromises(scope, checkers(expected), calibration.commands());
+        this.stated = limits.isEmpty()
+                && requiredPromises.rows(calm).stream().allMatch(RequiredPromises.Row::stated);
         this.sizes = sizes();
         this.varied = varied();
         this.disruptions = scope.faults().isEmpty() ? disruptions() : scope.faults();
@@ -197,7 +198,8 @@ final class Subject {
                                         "heal",
                                         Quantities.durationText(healNanos),
                                         "wait",
-                                        Quantities.durationText(setup.finalReads().waitNanos()))));
+                                        Quantities.durationText(
+                                                setup.finalReads().waitNanos()))));
     }
 
     long longestTimeoutNanos() {
@@ -270,9 +272,9 @@ final class Subject {
     }
 
     private boolean promisesAsMuch(Setup other) {
-        return demands.promises(other).equals(demands.promises(calm))
-                && Demands.liveness(other).spareNodes()
-                        >= Math.min(1, Demands.liveness(calm).spareNodes());
+        return requiredPromises.promises(other).equals(requiredPromises.promises(calm))
+                && RequiredPromises.liveness(other).spareNodes()
+                        >= Math.min(1, RequiredPromises.liveness(calm).spareNodes());
     }
 
     // Settings and faults

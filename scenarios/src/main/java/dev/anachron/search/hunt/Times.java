@@ -1,9 +1,7 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.SimTime;
-import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Quantities;
 
 /** Times that people can read. */
 final class Times {

@@ -1,5 +1,4 @@
 package dev.anachron.search.odds;
-import dev.anachron.run.blame.Counterfactual;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.engine.Run;
@@ -8,6 +7,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Odds.Point;
+import dev.anachron.run.blame.Counterfactual;
 import dev.anachron.run.blame.Counterfactual.Answer;
 import dev.anachron.scenario.Setup;
 import dev.anachron.sweep.Share;

@@ -1,7 +1,4 @@
 package dev.anachron.search.shrink;
-import dev.anachron.run.blame.ForcedDeliveries;
-
-import dev.anachron.load.yaml.Quantities;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.LogRequest;
@@ -10,6 +7,8 @@ import dev.anachron.base.SimTime;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Draft;
 import dev.anachron.load.section.FinalReadsReader;
+import dev.anachron.load.yaml.Quantities;
+import dev.anachron.run.blame.ForcedDeliveries;
 import dev.anachron.run.blame.ForcedDeliveries.Place;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
@@ -136,7 +135,8 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
     private static String text(ScriptStep step) {
         String level =
                 step.level() == null ? "" : ", consistency: " + step.level().text();
-        return "{ at: " + Quantities.durationText(step.atNanos()) + ", client: " + step.client() + ", "
+        return "{ at: " + Quantities.durationText(step.atNanos()) + ", client: " + step.client()
+                + ", "
                 + function(step.command()) + ": " + argument(step.command()) + level
                 + (step.asks() == null ? "" : ", asks: " + step.asks()) + " }";
     }
@@ -214,7 +214,8 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
     /** The frame with another such end. */
     static Draft ending(Draft frame, Setup setup, long nanos) {
         Draft ended = frame.with(
-                "duration", Quantities.durationText(nanos + setup.durationNanos() - endNanos(setup)));
+                "duration",
+                Quantities.durationText(nanos + setup.durationNanos() - endNanos(setup)));
         return setup.endsWithReads()
                 ? ended.with(FinalReadsReader.KEY + ".heal", Quantities.durationText(nanos))
                 : ended;

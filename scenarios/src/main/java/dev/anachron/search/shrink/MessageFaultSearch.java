@@ -1,12 +1,11 @@
 package dev.anachron.search.shrink;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Draft;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.TraceEvent.Sent;
 

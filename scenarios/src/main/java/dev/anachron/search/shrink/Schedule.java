@@ -1,8 +1,8 @@
 package dev.anachron.search.shrink;
-import dev.anachron.run.blame.ForcedDeliveries;
 
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
+import dev.anachron.run.blame.ForcedDeliveries;
 import dev.anachron.run.blame.ForcedDeliveries.Place;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Dropped;

@@ -1,5 +1,4 @@
 package dev.anachron.search.shrink;
-import dev.anachron.run.blame.Counterfactual;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict.Evidence;
@@ -11,6 +10,7 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.SingleClients;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.blame.Counterfactual;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 

@@ -1,5 +1,4 @@
 package dev.anachron.search.shrink;
-import dev.anachron.run.blame.Blaming;
 
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
@@ -13,6 +12,7 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
+import dev.anachron.run.blame.Blaming;
 import dev.anachron.store.TraceStores;
 
 import java.nio.file.Path;

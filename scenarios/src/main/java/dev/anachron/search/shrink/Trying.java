@@ -1,8 +1,8 @@
 package dev.anachron.search.shrink;
 
+import dev.anachron.search.parallel.InOrder;
 import dev.anachron.search.shrink.Shrink.Budget;
 import dev.anachron.search.shrink.Shrink.Watcher;
-import dev.anachron.search.parallel.InOrder;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.anachron.search.sweep;
-import dev.anachron.search.parallel.InOrder;
-import dev.anachron.search.parallel.Engine;
 
 import dev.anachron.result.SweepFolder;
+import dev.anachron.search.parallel.Engine;
+import dev.anachron.search.parallel.InOrder;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.RunLine;
 import dev.anachron.sweep.RunLine.Ending;

@@ -1,11 +1,11 @@
 package dev.anachron.search.sweep;
-import dev.anachron.search.parallel.EngineException;
-import dev.anachron.search.parallel.Engine;
-import dev.anachron.search.parallel.InOrder;
 
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.StoredSweep;
 import dev.anachron.result.SweepFolder;
+import dev.anachron.search.parallel.Engine;
+import dev.anachron.search.parallel.EngineException;
+import dev.anachron.search.parallel.InOrder;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Paired;

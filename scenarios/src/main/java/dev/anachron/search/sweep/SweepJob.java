@@ -1,7 +1,7 @@
 package dev.anachron.search.sweep;
-import dev.anachron.search.parallel.Tasks;
 
 import dev.anachron.run.bounded.RunLimits;
+import dev.anachron.search.parallel.Tasks;
 import dev.anachron.sweep.RunLine.Ending;
 
 import java.util.List;

@@ -1,12 +1,8 @@
 package dev.anachron.search.sweep;
-import dev.anachron.search.parallel.Tasks;
-
-import dev.anachron.run.VariantPromises;
 
 import dev.anachron.check.Verdict;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.history.Operation;
-import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -14,16 +10,18 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.variant.VariantContent;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
-import dev.anachron.scenario.Expectation;
-import dev.anachron.scenario.Expectation.Sense;
-import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.run.VariantPromises;
 import dev.anachron.run.bounded.BoundedRun;
-import dev.anachron.run.bounded.Promises;
 import dev.anachron.run.bounded.Recording;
 import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.run.bounded.RunResult;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Expectation.Sense;
+import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.search.parallel.Tasks;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.RunLine.Ending;
@@ -174,7 +172,8 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     private Ending ending(Variant variant, long seed) {
         try (TraceStores stores = TraceStores.temporary()) {
             // All events are kept only if a checker reads them; most checkers need a fifth.
-            RunResult result = new BoundedRun(variant.setup(), seed, limits, new VariantPromises(variant))
+            RunResult result = new BoundedRun(
+                            variant.setup(), seed, limits, new VariantPromises(variant))
                     .run(
                             readThrough.contains(variant.name())
                                     ? Recording.whole(stores)

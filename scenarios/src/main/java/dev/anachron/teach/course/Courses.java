@@ -1,6 +1,5 @@
 package dev.anachron.teach.course;
 
-import dev.anachron.run.Embedded;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -12,6 +11,7 @@ import dev.anachron.load.course.StartingPoint;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.SyllabusReader;
+import dev.anachron.run.Embedded;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package dev.anachron.teach.course;
 
-import dev.anachron.run.Embedded;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.run.Embedded;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,31 +1,29 @@
 package dev.anachron.teach.grade;
 
-import dev.anachron.run.VariantPromises;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.SimulationException;
-import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.Lab;
+import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Met;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
-import dev.anachron.search.shrink.Shrink;
+import dev.anachron.run.VariantPromises;
 import dev.anachron.run.blame.StoryCauses;
-import dev.anachron.scenario.Expectation;
-import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.run.bounded.BoundedRun;
-import dev.anachron.run.bounded.Promises;
 import dev.anachron.run.bounded.Recording;
 import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.run.bounded.RunResult;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Scenario.Variant;
+import dev.anachron.search.shrink.Shrink;
 import dev.anachron.store.TraceStores;
 import dev.anachron.trace.Storm;
 import java.io.IOException;
@@ -156,8 +154,9 @@ public final class Grading {
         // Only the student's handlers are timed, since checkers have budgets of their own.
         Recording watched = (setup, from, overseer) ->
                 Watchdog.of(() -> Recording.whole(stores).simulate(setup, from, overseer));
-        RunResult result =
-                new BoundedRun(variant.setup(), seed, LIMITS, new VariantPromises(variant)).run(watched);
+        RunResult result = new BoundedRun(
+                        variant.setup(), seed, LIMITS, new VariantPromises(variant))
+                .run(watched);
         Judged judged = result.judged();
         if (judged != null) {
             return judged;

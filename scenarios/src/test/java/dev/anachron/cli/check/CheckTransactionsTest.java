@@ -1,9 +1,9 @@
 package dev.anachron.cli.check;
-import dev.anachron.cli.Ran;
-import dev.anachron.cli.terminal.Exit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.Ran;
+import dev.anachron.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.anachron.cli.check;
-import dev.anachron.cli.Ran;
 
 import dev.anachron.ProblemTable;
+import dev.anachron.cli.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

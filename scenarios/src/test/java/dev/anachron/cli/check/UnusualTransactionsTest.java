@@ -1,8 +1,8 @@
 package dev.anachron.cli.check;
-import dev.anachron.cli.Ran;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.Ran;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

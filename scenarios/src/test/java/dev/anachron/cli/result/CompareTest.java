@@ -1,8 +1,8 @@
 package dev.anachron.cli.result;
-import dev.anachron.cli.Ran;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.Ran;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

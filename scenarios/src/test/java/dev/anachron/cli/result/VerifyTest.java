@@ -1,11 +1,11 @@
 package dev.anachron.cli.result;
-import dev.anachron.cli.terminal.Headline;
-import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.Planted;
-import dev.anachron.cli.Ran;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.Planted;
+import dev.anachron.cli.Ran;
+import dev.anachron.cli.terminal.Headline;
+import dev.anachron.cli.terminal.Terminal;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;

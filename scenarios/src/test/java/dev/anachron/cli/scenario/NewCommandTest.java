@@ -1,8 +1,8 @@
 package dev.anachron.cli.scenario;
-import dev.anachron.cli.Main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.Main;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

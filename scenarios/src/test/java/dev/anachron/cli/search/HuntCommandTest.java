@@ -1,8 +1,8 @@
 package dev.anachron.cli.search;
-import dev.anachron.cli.Ran;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.Ran;
 import dev.anachron.load.Draft;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.anachron.cli.search;
-import dev.anachron.cli.Ran;
-import dev.anachron.cli.terminal.Exit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.Ran;
+import dev.anachron.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.anachron.cli.teach;
-import dev.anachron.cli.Main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.cli.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,13 +1,13 @@
 package dev.anachron.cli.teach;
-import dev.anachron.cli.ManualFiles;
-import dev.anachron.cli.Ran;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.text.Resources;
+import dev.anachron.cli.ManualFiles;
+import dev.anachron.cli.Ran;
 import dev.anachron.page.ReportPage;
 import dev.anachron.teach.course.Playground;
 import dev.anachron.teach.course.Site;
+import dev.anachron.text.Resources;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.anachron.cli.terminal;
-import dev.anachron.cli.ShellFiles;
-import dev.anachron.cli.Ran;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.library.Search;
+import dev.anachron.cli.Ran;
+import dev.anachron.cli.ShellFiles;
+import dev.anachron.library.CatalogueSearch;
 import dev.anachron.load.Heading;
 import dev.anachron.result.ReportJson;
 import dev.anachron.result.StoredResult;
@@ -115,6 +115,8 @@ class TerminalTest {
                         "Does two-phase commit keep its locks?",
                         "Oracle has one primary.",
                         List.of("2pc")));
-        assertThat(Search.find(query, all)).extracting(Heading::name).containsExactly(name);
+        assertThat(CatalogueSearch.find(query, all))
+                .extracting(Heading::name)
+                .containsExactly(name);
     }
 }

@@ -1,10 +1,10 @@
 package dev.anachron.load.section;
-import dev.anachron.load.document.ScenarioReader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.docs.Generated;
 import dev.anachron.fault.Faults;
+import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.measured.RoundTrips;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Syntax;

@@ -8,9 +8,9 @@ import dev.anachron.library.Library;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
+import dev.anachron.scenario.Setup;
 import dev.anachron.search.explore.Bounds.Order;
 import dev.anachron.search.explore.Explored.End;
-import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Settings;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -102,18 +102,18 @@ class ExplorerTest {
     /** One server that forgets its votes is enough for two leaders; before the upgrade none does. */
     @Test
     void theFirstStepOfAnUpgradeThatBreaksAPromiseIsFound() throws Exception {
-        List<Stage> stages = Stage.of(yaml(
+        List<VersionMix> mixes = VersionMix.of(yaml(
                 "small-election",
                 "raft",
                 "cluster.versions={ new: { settings: { bugs: [forget-vote] } } }",
                 "faults=[{ at: 100ms, upgrade: { on: [n2, n1], version: new } }]"));
-        assertThat(stages.stream().map(Stage::text))
+        assertThat(mixes.stream().map(VersionMix::text))
                 .containsExactly(
                         "before the upgrade to version new",
                         "when n2 has version new",
                         "when n2 and n1 have version new");
-        assertThat(explore(stages.get(0).yaml(), 0, bounds(2, 1)).end()).isEqualTo(End.COMPLETE);
-        Explored second = explore(stages.get(1).yaml(), 0, bounds(2, 1));
+        assertThat(explore(mixes.get(0).yaml(), 0, bounds(2, 1)).end()).isEqualTo(End.COMPLETE);
+        Explored second = explore(mixes.get(1).yaml(), 0, bounds(2, 1));
         assertThat(Objects.requireNonNull(second.counterexample()).promise())
                 .isEqualTo("election-safety");
     }
@@ -121,7 +121,7 @@ class ExplorerTest {
     /** On the way back other nodes have the new version than on the way there. */
     @Test
     void eachUpgradeAndEachWayBackHasStages() throws Exception {
-        assertThat(Stage.of(
+        assertThat(VersionMix.of(
                                 yaml(
                                         "small-election",
                                         "raft",
@@ -130,7 +130,7 @@ class ExplorerTest {
                                                 + " { at: 400ms, upgrade: { on: [n2], version: a } },"
                                                 + " { at: 10ms, upgrade: { on: [n1, n2], version: a, back: 100ms } }]"))
                         .stream()
-                        .map(Stage::text))
+                        .map(VersionMix::text))
                 .containsExactly(
                         "before the upgrade to version a",
                         "when n1 has version a",

@@ -67,26 +67,26 @@ final class Unreduced {
                             cluster.settings(),
                             List.copyOf(disks.get(index))));
             nodes.set(index, node);
-            Deeds deeds = new Deeds(List.of());
-            node.start(deeds);
-            apply(index, deeds);
+            RecordingOutbox outbox = new RecordingOutbox(List.of());
+            node.start(outbox);
+            apply(index, outbox);
         }
 
         private void happen(Told told) {
             int index = told.node();
             Node node = nodes.get(index);
-            Deeds deeds = new Deeds(timers.get(index));
+            RecordingOutbox outbox = new RecordingOutbox(timers.get(index));
             if (told.what() instanceof Flying message) {
                 flying.remove(message);
                 if (node != null) {
-                    node.onMessage(message.from(), message.message(), deeds);
-                    apply(index, deeds);
+                    node.onMessage(message.from(), message.message(), outbox);
+                    apply(index, outbox);
                 }
             } else if (told.what() instanceof Timer timer) {
                 timeouts++;
-                deeds.cancelTimer(timer);
-                node.onTimer(timer, deeds);
-                apply(index, deeds);
+                outbox.cancelTimer(timer);
+                node.onTimer(timer, outbox);
+                apply(index, outbox);
             } else if (node != null) {
                 crashes++;
                 nodes.set(index, null);
@@ -96,10 +96,10 @@ final class Unreduced {
             }
         }
 
-        private void apply(int index, Deeds deeds) {
-            disks.get(index).addAll(deeds.saved);
-            timers.set(index, deeds.timers);
-            for (Deeds.Sent sent : deeds.sent) {
+        private void apply(int index, RecordingOutbox outbox) {
+            disks.get(index).addAll(outbox.saved);
+            timers.set(index, outbox.timers);
+            for (RecordingOutbox.Sent sent : outbox.sent) {
                 flying.add(new Flying(
                         cluster.nodes().get(index),
                         cluster.nodes().indexOf(sent.to()),

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.base.RandomStream;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.load.Draft;
-import dev.anachron.scenario.Scenario;
 import dev.anachron.run.bounded.Symptom;
+import dev.anachron.scenario.Scenario;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,14 +28,16 @@ class GeneratedHuntsTest {
         RandomStream random = RandomStream.root(number);
         for (int i = 0; i < 5; i++) {
             Draft experiment = new FaultSampler(
-                            Stage.draw(subject, random), subject.calibration.vocabulary, random)
+                            Configuration.draw(subject, random),
+                            subject.calibration.vocabulary,
+                            random)
                     .fresh()
                     .draft(subject);
             assertThat(experiment.content(1).setup()).isNotNull();
         }
-        for (Sighting found : new Search(subject, Round.of(1, 0, 3, Long.MAX_VALUE))
+        for (FailedRun found : new RoundRunner(subject, Round.of(1, 0, 3, Long.MAX_VALUE))
                 .run(() -> true, seen -> {})
-                .sightings()) {
+                .failedRuns()) {
             Scenario again = Draft.of(found.yaml()).load().scenario();
             Symptom symptom = new Oracle(subject)
                     .judge(again.variants().get(0).setup(), again.seed(), null)

@@ -6,12 +6,12 @@ import dev.anachron.base.NodeId;
 import dev.anachron.load.Draft;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.protocol.raft.RaftProtocol;
-import dev.anachron.search.shrink.Specimen;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Setup;
 import dev.anachron.search.parallel.Elsewhere;
 import dev.anachron.search.parallel.Engine;
 import dev.anachron.search.parallel.ThisMachine;
-import dev.anachron.scenario.Expectation;
-import dev.anachron.scenario.Setup;
+import dev.anachron.search.shrink.Specimen;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
@@ -66,8 +66,8 @@ class HuntTest {
             throws Exception {
         Draft written = scenario(protocol, "bugs: [" + bug + "]");
         Hunt hunt = new Hunt(written, Scope.OPEN);
-        Sighting found =
-                run(hunt, 1_000, Part.WHOLE, new ThisMachine(), 2).sightings().get(0);
+        FailedRun found =
+                run(hunt, 1_000, Part.WHOLE, new ThisMachine(), 2).failedRuns().get(0);
         assertThat(found.symptom().subject()).isEqualTo(promise);
         try (TraceStores stores = TraceStores.temporary()) {
             Draft failing = Draft.of(found.yaml());
@@ -87,29 +87,32 @@ class HuntTest {
     @ValueSource(strings = {"raft", "paxos", "zab", "pbft", "gossip", "primary-backup"})
     void aCorrectProtocolRaisesNoAlarm(String protocol) throws Exception {
         Hunt.Result result = run(scenario(protocol, ""), Scope.OPEN, 60);
-        assertThat(result.sightings()).isEmpty();
-        assertThat(result.tried().runs()).isEqualTo(60);
-        assertThat(result.tried().tested()).containsKey(Scope.LIVENESS);
-        assertThat(result.tried().faults()).containsKeys("crash", "partition", "hold");
+        assertThat(result.failedRuns()).isEmpty();
+        assertThat(result.statistics().runs()).isEqualTo(60);
+        assertThat(result.statistics().tested()).containsKey(Scope.LIVENESS);
+        assertThat(result.statistics().faults()).containsKeys("crash", "partition", "hold");
     }
 
     @Test
     void theFindingIsTheSameForAnyJobsAndOnOtherMachines() throws Exception {
         Hunt hunt = new Hunt(scenario("raft", "bugs: [accept-stale-term]"), Scope.OPEN);
-        List<Sighting> alone =
-                run(hunt, 1_000, Part.WHOLE, new ThisMachine(), 1).sightings();
+        List<FailedRun> alone =
+                run(hunt, 1_000, Part.WHOLE, new ThisMachine(), 1).failedRuns();
         assertThat(alone).hasSize(1);
-        assertThat(run(hunt, 1_000, Part.WHOLE, new ThisMachine(), 4).sightings())
+        assertThat(run(hunt, 1_000, Part.WHOLE, new ThisMachine(), 4).failedRuns())
                 .isEqualTo(alone);
-        assertThat(run(hunt, 1_000, Part.WHOLE, new Elsewhere(), 2).sightings()).isEqualTo(alone);
+        assertThat(run(hunt, 1_000, Part.WHOLE, new Elsewhere(), 2).failedRuns())
+                .isEqualTo(alone);
     }
 
     @Test
     void partsShareTheRuns() throws Exception {
         Hunt hunt = new Hunt(scenario("raft", ""), Scope.OPEN);
-        Tried whole = run(hunt, 120, Part.WHOLE, new ThisMachine(), 2).tried();
-        Tried first = run(hunt, 120, new Part(1, 2), new ThisMachine(), 2).tried();
-        Tried second = run(hunt, 120, new Part(2, 2), new ThisMachine(), 2).tried();
+        HuntStatistics whole = run(hunt, 120, Part.WHOLE, new ThisMachine(), 2).statistics();
+        HuntStatistics first =
+                run(hunt, 120, new Part(1, 2), new ThisMachine(), 2).statistics();
+        HuntStatistics second =
+                run(hunt, 120, new Part(2, 2), new ThisMachine(), 2).statistics();
         assertThat(List.of(first.runs(), second.runs())).containsExactly(70L, 50L);
         assertThat(first.events() + second.events()).isEqualTo(whole.events());
     }
@@ -123,16 +126,16 @@ class HuntTest {
                 List.of(),
                 Map.of(),
                 false);
-        Tried tried = run(scenario("raft", ""), scope, 20).tried();
-        assertThat(tried.sizes()).containsExactly(7);
-        assertThat(tried.faults()).containsOnlyKeys("pause");
-        assertThat(tried.tested()).containsOnlyKeys("durability");
+        HuntStatistics statistics = run(scenario("raft", ""), scope, 20).statistics();
+        assertThat(statistics.sizes()).containsExactly(7);
+        assertThat(statistics.faults()).containsOnlyKeys("pause");
+        assertThat(statistics.tested()).containsOnlyKeys("durability");
     }
 
     @Test
     void settingsChangeOnlyOnRequest() throws Exception {
         Draft raft = scenario("raft", "");
-        assertThat(run(raft, Scope.of(List.of("linearizable")), 100).sightings())
+        assertThat(run(raft, Scope.of(List.of("linearizable")), 100).failedRuns())
                 .isEmpty();
         Scope varying = new Scope(
                 List.of(),
@@ -141,7 +144,7 @@ class HuntTest {
                 List.of(),
                 Map.of("reads", List.of("log", "local")),
                 false);
-        assertThat(run(raft, varying, 1_000).sightings())
+        assertThat(run(raft, varying, 1_000).failedRuns())
                 .singleElement()
                 .satisfies(found -> assertThat(found.yaml()).contains("reads: local"));
     }
@@ -155,8 +158,8 @@ class HuntTest {
         assertThat(new Subject(raft, Scope.OPEN).limits)
                 .extracting(Expectation::subject)
                 .containsExactly("lost-writes");
-        Sighting found =
-                run(raft, Scope.of(List.of("availability")), 50).sightings().get(0);
+        FailedRun found =
+                run(raft, Scope.of(List.of("availability")), 50).failedRuns().get(0);
         assertThat(Draft.of(found.yaml()).text("expect")).contains("< 90%");
     }
 
@@ -165,7 +168,7 @@ class HuntTest {
     void whatAClientDoesToItselfIsNoFinding(String key) throws Exception {
         Draft raft = scenario("raft", "")
                 .with("clients", "[{ name: c1, workload: register, " + key + " }]");
-        assertThat(run(raft, Scope.OPEN, 40).sightings()).isEmpty();
+        assertThat(run(raft, Scope.OPEN, 40).failedRuns()).isEmpty();
     }
 
     @Test
@@ -175,8 +178,8 @@ class HuntTest {
                 .with("faults", "[{ at: 0ms, clock: { on: n1, drift: 50% } }]")
                 .setup()
                 .orElseThrow();
-        assertThat(subject.demands.promises(subject.calm)).contains("linearizable");
-        assertThat(subject.demands.promises(drifting))
+        assertThat(subject.requiredPromises.promises(subject.calm)).contains("linearizable");
+        assertThat(subject.requiredPromises.promises(drifting))
                 .contains("election-safety")
                 .doesNotContain("linearizable");
     }
@@ -185,10 +188,10 @@ class HuntTest {
     void theSymptomsOfOneMistakeAreOneFinding() throws Exception {
         Scope all = new Scope(List.of(), List.of(), List.of(), List.of(), Map.of(), true);
         Hunt.Result result = run(scenario("raft", "bugs: [skip-consistency-check]"), all, 100);
-        assertThat(result.sightings()).hasSize(1);
+        assertThat(result.failedRuns()).hasSize(1);
         assertThat(result.lookalikes())
                 .isNotEmpty()
-                .noneMatch(result.sightings().get(0)::repeats);
+                .noneMatch(result.failedRuns().get(0)::repeats);
     }
 
     /** Raft, except that n3 takes no more entries once it has restarted. */
@@ -229,9 +232,9 @@ class HuntTest {
         Draft written =
                 Draft.of(scenario("deaf", "").yaml(), Catalogues.with(deafAfterRestart(deaf)));
         Hunt hunt = new Hunt(written, Scope.of(List.of(Scope.LIVENESS)));
-        List<Sighting> found = run(hunt, 60, Part.WHOLE, new ThisMachine(), 2).sightings();
+        List<FailedRun> found = run(hunt, 60, Part.WHOLE, new ThisMachine(), 2).failedRuns();
         assertThat(found).hasSize(deaf ? 1 : 0);
-        for (Sighting lag : found) {
+        for (FailedRun lag : found) {
             assertThat(lag.symptom().reason()).startsWith("n3 has not applied entry");
             assertThat(lag.yaml()).contains("behind-for");
             try (TraceStores stores = TraceStores.temporary()) {

@@ -1,6 +1,4 @@
 package dev.anachron.teach.course;
-import dev.anachron.run.Simulated;
-import dev.anachron.run.Judgement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,11 +16,13 @@ import dev.anachron.page.Reply;
 import dev.anachron.page.Subject;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
-import dev.anachron.teach.course.LessonClaims.Claim;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Sentence;
+import dev.anachron.teach.course.LessonClaims.Claim;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

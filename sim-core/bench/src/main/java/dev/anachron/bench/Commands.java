@@ -3,9 +3,9 @@ package dev.anachron.bench;
 import static dev.anachron.bench.Launcher.SCENARIO;
 
 import dev.anachron.bench.Launcher.Took;
-import dev.anachron.library.Library;
 import dev.anachron.cli.bench.PlainQueue;
 import dev.anachron.cli.bench.Timing;
+import dev.anachron.library.Library;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

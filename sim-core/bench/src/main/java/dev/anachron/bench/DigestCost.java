@@ -1,10 +1,10 @@
 package dev.anachron.bench;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.Bare;
-import dev.anachron.engine.Simulation;
 import dev.anachron.cli.bench.Loads;
 import dev.anachron.cli.bench.Timing;
+import dev.anachron.engine.Bare;
+import dev.anachron.engine.Simulation;
 import dev.anachron.scenario.Setup;
 
 import java.io.IOException;

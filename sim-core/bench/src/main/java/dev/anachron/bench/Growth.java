@@ -1,11 +1,11 @@
 package dev.anachron.bench;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.cli.bench.Loads;
+import dev.anachron.cli.bench.Timing;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.history.Outcome;
-import dev.anachron.cli.bench.Loads;
-import dev.anachron.cli.bench.Timing;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.Events;
 import dev.anachron.trace.TraceEvent;

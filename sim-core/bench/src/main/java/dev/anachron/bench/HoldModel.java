@@ -1,7 +1,7 @@
 package dev.anachron.bench;
 
-import dev.anachron.engine.OurHold;
 import dev.anachron.cli.bench.PlainQueue;
+import dev.anachron.engine.OurHold;
 
 /** So many events pending for ever: each takes the earliest place and schedules itself again. */
 public interface HoldModel {

@@ -5,13 +5,13 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
+import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.search.hunt.Hunt;
 import dev.anachron.search.hunt.Scope;
+import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.search.sweep.Grid;
 import dev.anachron.search.sweep.Task;
-import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.search.sweep.Trials;
-import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.sweep.Design.Part;
 import dev.anachron.sweep.RunLine;
 
@@ -45,7 +45,7 @@ public final class Hunting {
 
     /** A search with some seed. */
     @FunctionalInterface
-    interface Search {
+    interface SeededSearch {
         /** The seconds until its first finding; infinite if there is none within the limit. */
         double seconds(long seed, double limit) throws Exception;
     }
@@ -74,12 +74,13 @@ public final class Hunting {
                     .count();
             Hunt.Result result = hunt(row, 1, seconds / sharing);
             System.out.println("| " + row.name() + " | " + row.settings() + " | "
-                    + result.tried().runs() + " runs, " + result.tried().undecided()
-                    + " undecided | " + result.sightings().size() + " findings |");
-            result.sightings()
+                    + result.statistics().runs() + " runs, "
+                    + result.statistics().undecided()
+                    + " undecided | " + result.failedRuns().size() + " findings |");
+            result.failedRuns()
                     .forEach(found -> System.err.println(
                             "# " + found.symptom().reason() + "\n" + found.yaml()));
-            alarm |= !result.sightings().isEmpty();
+            alarm |= !result.failedRuns().isEmpty();
         }
         System.exit(alarm ? 1 : 0);
     }
@@ -99,7 +100,7 @@ public final class Hunting {
     private static String measured(Mistake row, double limit) throws Exception {
         double hunt = median(limit, (seed, seconds) -> {
             double begun = now();
-            return hunt(row, seed, seconds).sightings().isEmpty() ? NOT_FOUND : now() - begun;
+            return hunt(row, seed, seconds).failedRuns().isEmpty() ? NOT_FOUND : now() - begun;
         });
         String cells =
                 "| " + row.protocol() + " | `" + row.bug() + "` | " + text(hunt, limit) + " |";
@@ -119,7 +120,7 @@ public final class Hunting {
     }
 
     /** The median of five seeds. A search ends when it can no longer change the median. */
-    static double median(double limit, Search search) throws Exception {
+    static double median(double limit, SeededSearch search) throws Exception {
         List<Double> times = new ArrayList<>();
         for (int seed = 1;
                 seed <= SEEDS && Collections.frequency(times, NOT_FOUND) <= SEEDS / 2;

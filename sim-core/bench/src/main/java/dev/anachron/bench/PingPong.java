@@ -2,9 +2,9 @@ package dev.anachron.bench;
 
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
-import dev.anachron.engine.Simulation;
 import dev.anachron.cli.bench.BallGame;
 import dev.anachron.cli.bench.Loads;
+import dev.anachron.engine.Simulation;
 import dev.anachron.scenario.Setup;
 
 /**

@@ -47,7 +47,7 @@ final class JustInTimeSearch {
      * The configurations in {@code visited} to extend next, by number. The complement of a number
      * marks one that must not be kept itself.
      */
-    private final Agenda next = new Agenda();
+    private final WorkDeque next = new WorkDeque();
 
     /**
      * Configurations whose last write was used by no other call. A second write is useless there:

@@ -131,7 +131,7 @@ final class Unaccounted {
         Set<Operation> vain = new LinkedHashSet<>();
         Set<Value> asked = new LinkedHashSet<>();
         asked.add(demand.value());
-        return noneMeets(earlier, seer, demand, new Tried(vain, asked)) ? vain : null;
+        return noneMeets(earlier, seer, demand, new Visited(vain, asked)) ? vain : null;
     }
 
     /**
@@ -140,10 +140,10 @@ final class Unaccounted {
      * @param vain operations that would explain the value, but cannot have taken effect
      * @param asked the values whose causes were already searched for
      */
-    private record Tried(Set<Operation> vain, Set<Value> asked) {}
+    private record Visited(Set<Operation> vain, Set<Value> asked) {}
 
     private boolean noneMeets(
-            @Nullable Operation earlier, Operation seer, Demand demand, Tried tried) {
+            @Nullable Operation earlier, Operation seer, Demand demand, Visited visited) {
         for (Operation change : all) {
             Value made = between(earlier, change, seer) ? aspect.makes(change) : null;
             if (made == null || !demand.metBy(made)) {
@@ -153,9 +153,9 @@ final class Unaccounted {
             if (taken == null || mayMeet(earlier, new Demand(taken, true))) {
                 return false;
             }
-            tried.vain().add(change);
-            if (tried.asked().add(taken)
-                    && !noneMeets(earlier, seer, new Demand(taken, true), tried)) {
+            visited.vain().add(change);
+            if (visited.asked().add(taken)
+                    && !noneMeets(earlier, seer, new Demand(taken, true), visited)) {
                 return false;
             }
         }

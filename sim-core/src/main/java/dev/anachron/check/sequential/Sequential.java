@@ -97,7 +97,7 @@ public final class Sequential implements OrderChecker {
         if (outcome == Saturation.Outcome.CIRCULAR) {
             return Witness.circular(order);
         }
-        Search search = new Search(order);
+        InterleavingSearch search = new InterleavingSearch(order);
         return switch (search.run(budget + STEPS_PER_OPERATION * on.size())) {
             case FITS -> kept(on, reads, saturation.clocks(), writers);
             case NONE ->

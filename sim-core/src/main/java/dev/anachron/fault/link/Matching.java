@@ -1,7 +1,7 @@
 package dev.anachron.fault.link;
 
+import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.Search;
 import dev.anachron.fault.Filter;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
@@ -46,8 +46,9 @@ record Matching(
                 && (filter.types().isEmpty()
                         || filter.types().contains(envelope.message().type()))
                 && (filter.term() == null
-                        || Search.saysNumber(envelope.message(), "term", filter.term()))
-                && (filter.key() == null || Search.saysKey(envelope.message(), filter.key()));
+                        || DescriptionSearch.saysNumber(envelope.message(), "term", filter.term()))
+                && (filter.key() == null
+                        || DescriptionSearch.saysKey(envelope.message(), filter.key()));
     }
 
     List<NodeId> parties() {

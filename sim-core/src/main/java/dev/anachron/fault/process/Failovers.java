@@ -1,7 +1,7 @@
 package dev.anachron.fault.process;
 
+import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
-import dev.anachron.base.Search;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -113,7 +113,7 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
         public @Nullable Fate decide(Envelope envelope) {
             boolean concerned = nodes.contains(envelope.from())
                     && followers.contains(envelope.to())
-                    && Search.saysKey(envelope.message(), "x");
+                    && DescriptionSearch.saysKey(envelope.message(), "x");
             if (!concerned) {
                 return null;
             }

@@ -13,8 +13,8 @@ import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Znodes;
-import dev.anachron.workload.Hands;
 import dev.anachron.workload.Recipe;
+import dev.anachron.workload.RecipeContext;
 import dev.anachron.workload.WorkloadKind;
 
 import java.util.Arrays;
@@ -91,46 +91,46 @@ public final class LowestNode implements Recipe {
     // The session
 
     @Override
-    public void joined(Hands hands) {
+    public void joined(RecipeContext context) {
         if (phase != Phase.DONE) {
-            begin(hands);
+            begin(context);
         }
     }
 
     /** The node may have been created or deleted although no answer came. */
     @Override
-    public void reconnected(Hands hands) {
+    public void reconnected(RecipeContext context) {
         switch (phase) {
             case CREATING -> {
                 if (bugs.contains(Bug.CREATE_AGAIN)) {
-                    create(hands);
+                    create(context);
                 } else { // its node may have been proposed, and not yet be in the copy of this
                     // server
-                    hands.askSynced(Verb.CHILDREN, parent);
+                    context.askSynced(Verb.CHILDREN, parent);
                 }
             }
-            case WAITING -> list(hands);
-            case HOLDING -> work(hands);
+            case WAITING -> list(context);
+            case HOLDING -> work(context);
             case RELEASING -> {
                 if (bugs.contains(Bug.FORGET_RELEASE)) {
-                    released(hands);
+                    released(context);
                 } else {
-                    delete(hands);
+                    delete(context);
                 }
             }
-            case RESTING -> hands.work(restNanos);
+            case RESTING -> context.work(restNanos);
             case DONE -> {}
         }
     }
 
     /** A leader has lost its office by then, so that it cannot give it back. */
     @Override
-    public void ended(Hands hands) {
+    public void ended(RecipeContext context) {
         if (phase == Phase.HOLDING) {
-            hands.begin(new Command.Release(parent, token));
+            context.begin(new Command.Release(parent, token));
         }
         if (phase != Phase.RESTING && phase != Phase.DONE) {
-            hands.failed();
+            context.failed();
             phase = Phase.CREATING;
         }
         own = "";
@@ -139,44 +139,44 @@ public final class LowestNode implements Recipe {
 
     // Steps 1 to 5
 
-    private void begin(Hands hands) {
+    private void begin(RecipeContext context) {
         phase = Phase.CREATING;
-        hands.begin(new Command.Acquire(parent));
-        create(hands);
+        context.begin(new Command.Acquire(parent));
+        create(context);
     }
 
-    private void create(Hands hands) {
-        hands.ask(Verb.CREATE_NUMBERED, parent + "/" + hands.client() + "-", false);
+    private void create(RecipeContext context) {
+        context.ask(Verb.CREATE_NUMBERED, parent + "/" + context.client() + "-", false);
     }
 
-    private void list(Hands hands) {
-        hands.ask(Verb.CHILDREN, parent, false);
+    private void list(RecipeContext context) {
+        context.ask(Verb.CHILDREN, parent, false);
     }
 
     /** One that has the lock has left the queue: a second answer about it changes nothing. */
     @Override
-    public void answered(ZnodeRequest asked, Value answer, Version changed, Hands hands) {
+    public void answered(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
         if (phase == Phase.CREATING || phase == Phase.WAITING) {
-            queued(asked, answer, changed, hands);
+            queued(asked, answer, changed, context);
         } else if (phase == Phase.RELEASING && asked.verb() == Verb.DELETE) {
-            released(hands);
+            released(context);
         }
     }
 
-    private void queued(ZnodeRequest asked, Value answer, Version changed, Hands hands) {
+    private void queued(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
         if (asked.verb() == Verb.CREATE_NUMBERED && answer instanceof Value.Word name) {
             own = name.word();
             token = changed.position();
-            list(hands);
+            list(context);
         } else if (asked.verb() == Verb.CHILDREN) {
-            listed(Value.items(answer).stream().map(Value::text).toList(), hands);
+            listed(Value.items(answer).stream().map(Value::text).toList(), context);
         } else if (asked.verb() == Verb.EXISTS && asked.key().equals(path(own))) {
             token = changed.position();
-            hold(hands);
+            hold(context);
         } else if (asked.verb() == Verb.EXISTS && answer.equals(Value.of(false))) {
-            list(hands); // it has gone since the list was made
+            list(context); // it has gone since the list was made
         } else if (asked.watch()) {
-            hands.waits(to -> to.value(
+            context.waits(to -> to.value(
                     "the deletion of /" + asked.key() + ", a node before its own that it watched"));
         }
     }
@@ -185,99 +185,99 @@ public final class LowestNode implements Recipe {
         return parent + "/" + name;
     }
 
-    private static boolean isOwn(String name, Hands hands) {
-        return name.substring(0, Math.max(0, name.lastIndexOf('-'))).equals(hands.client());
+    private static boolean isOwn(String name, RecipeContext context) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('-'))).equals(context.client());
     }
 
     private boolean leavesNodes() {
         return bugs.contains(Bug.CREATE_AGAIN) || bugs.contains(Bug.FORGET_RELEASE);
     }
 
-    private void listed(List<String> names, Hands hands) {
+    private void listed(List<String> names, RecipeContext context) {
         List<String> byNumber =
                 names.stream().sorted(Comparator.comparingLong(Znodes::number)).toList();
         if (own.isEmpty()) {
             own = byNumber.stream()
-                    .filter(name -> isOwn(name, hands))
+                    .filter(name -> isOwn(name, context))
                     .findFirst()
                     .orElse("");
         }
         // A request that was given up may have created a node after all, for which its owner would
         // wait for ever.
         Optional<String> second = byNumber.stream()
-                .filter(name -> isOwn(name, hands) && !name.equals(own))
+                .filter(name -> isOwn(name, context) && !name.equals(own))
                 .findFirst();
         if (second.isPresent() && !leavesNodes()) {
-            hands.ask(Verb.DELETE, path(second.get()), false);
-            list(hands);
+            context.ask(Verb.DELETE, path(second.get()), false);
+            list(context);
             return;
         }
         int place = byNumber.indexOf(own);
         if (place < 0) {
             own = "";
-            create(hands);
+            create(context);
             return;
         }
         phase = Phase.WAITING;
         if (place > 0) {
             int watched = bugs.contains(Bug.WATCH_FIRST) ? 0 : place - 1;
-            hands.ask(Verb.EXISTS, path(byNumber.get(watched)), true);
+            context.ask(Verb.EXISTS, path(byNumber.get(watched)), true);
         } else if (token == 0) {
-            hands.ask(Verb.EXISTS, path(own), false);
+            context.ask(Verb.EXISTS, path(own), false);
         } else {
-            hold(hands);
+            hold(context);
         }
     }
 
     @Override
-    public void told(String path, Hands hands) {
+    public void told(String path, RecipeContext context) {
         if (phase != Phase.WAITING) {
             return;
         }
         if (bugs.contains(Bug.LEAD_WHEN_TOLD)) {
-            hold(hands);
+            hold(context);
         } else {
-            list(hands);
+            list(context);
         }
     }
 
     // Holding
 
-    private void hold(Hands hands) {
+    private void hold(RecipeContext context) {
         phase = Phase.HOLDING;
-        hands.note(new Fact.Lease(parent, new NodeId(hands.client()), token, Change.GIVEN));
-        hands.done(new Value.Grant(token, hands.timeoutNanos()));
-        work(hands);
+        context.note(new Fact.Lease(parent, new NodeId(context.client()), token, Change.GIVEN));
+        context.done(new Value.Grant(token, context.timeoutNanos()));
+        work(context);
     }
 
-    private void work(Hands hands) {
+    private void work(RecipeContext context) {
         if (workNanos > 0) {
-            hands.work(workNanos);
+            context.work(workNanos);
         }
     }
 
     @Override
-    public void worked(Hands hands) {
+    public void worked(RecipeContext context) {
         if (phase == Phase.RESTING) {
-            begin(hands);
+            begin(context);
         } else if (phase == Phase.HOLDING) {
             phase = Phase.RELEASING;
-            hands.begin(new Command.Release(parent, token));
-            delete(hands);
+            context.begin(new Command.Release(parent, token));
+            delete(context);
         }
     }
 
-    private void delete(Hands hands) {
-        hands.ask(Verb.DELETE, path(own), false);
+    private void delete(RecipeContext context) {
+        context.ask(Verb.DELETE, path(own), false);
     }
 
-    private void released(Hands hands) {
-        hands.done(Value.NIL);
+    private void released(RecipeContext context) {
+        context.done(Value.NIL);
         own = "";
         token = 0;
         phase = restNanos > 0 ? Phase.RESTING : Phase.DONE;
         if (restNanos > 0) {
-            hands.work(restNanos);
+            context.work(restNanos);
         }
     }
 }

@@ -6,8 +6,8 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.ZnodeRequest;
 import dev.anachron.base.ZnodeRequest.Verb;
-import dev.anachron.workload.Hands;
 import dev.anachron.workload.Recipe;
+import dev.anachron.workload.RecipeContext;
 import dev.anachron.workload.WorkloadKind;
 
 import java.util.List;
@@ -39,28 +39,28 @@ public final class Registration implements Recipe {
     }
 
     @Override
-    public void joined(Hands hands) {
-        hands.ask(Verb.CREATE, PARENT + "/" + hands.client(), false);
+    public void joined(RecipeContext context) {
+        context.ask(Verb.CREATE, PARENT + "/" + context.client(), false);
     }
 
     /** To create a node that is there already has no effect. */
     @Override
-    public void reconnected(Hands hands) {
+    public void reconnected(RecipeContext context) {
         if (!registered) {
-            joined(hands);
+            joined(context);
         }
     }
 
     @Override
-    public void answered(ZnodeRequest asked, Value answer, Version changed, Hands hands) {
+    public void answered(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
         registered = true;
     }
 
     @Override
-    public void told(String path, Hands hands) {}
+    public void told(String path, RecipeContext context) {}
 
     @Override
-    public void ended(Hands hands) {
+    public void ended(RecipeContext context) {
         registered = false;
     }
 }

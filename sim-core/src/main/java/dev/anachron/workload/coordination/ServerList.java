@@ -11,8 +11,8 @@ import dev.anachron.base.ZnodeRequest.Verb;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
-import dev.anachron.workload.Hands;
 import dev.anachron.workload.Recipe;
+import dev.anachron.workload.RecipeContext;
 import dev.anachron.workload.WorkloadKind;
 
 import java.util.List;
@@ -69,31 +69,31 @@ public final class ServerList implements Recipe {
 
     /** A session that ended before the client was connected has stopped the clock of its calls. */
     @Override
-    public void joined(Hands hands) {
-        read(true, hands);
-        hands.work(everyNanos);
+    public void joined(RecipeContext context) {
+        read(true, context);
+        context.work(everyNanos);
     }
 
     /** The list may have been asked for and not answered. */
     @Override
-    public void reconnected(Hands hands) {
-        read(true, hands);
+    public void reconnected(RecipeContext context) {
+        read(true, context);
     }
 
     @Override
-    public void told(String path, Hands hands) {
-        read(!bugs.contains(WatchBug.WATCH_ONCE), hands);
+    public void told(String path, RecipeContext context) {
+        read(!bugs.contains(WatchBug.WATCH_ONCE), context);
     }
 
-    private void read(boolean watch, Hands hands) {
+    private void read(boolean watch, RecipeContext context) {
         if (bugs.contains(WatchBug.READ_THEN_WATCH)) {
-            hands.ask(Verb.CHILDREN, Registration.PARENT, false);
+            context.ask(Verb.CHILDREN, Registration.PARENT, false);
         }
-        hands.ask(Verb.CHILDREN, Registration.PARENT, watch);
+        context.ask(Verb.CHILDREN, Registration.PARENT, watch);
     }
 
     @Override
-    public void answered(ZnodeRequest asked, Value answer, Version changed, Hands hands) {
+    public void answered(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
         boolean onlyToWatch = asked.watch() && bugs.contains(WatchBug.READ_THEN_WATCH);
         if (!onlyToWatch) {
             servers = Value.items(answer).stream().map(Value::text).toList();
@@ -113,37 +113,37 @@ public final class ServerList implements Recipe {
     }
 
     @Override
-    public void worked(Hands hands) {
+    public void worked(RecipeContext context) {
         if (calling) {
-            hands.failed();
+            context.failed();
         }
         calling = true;
         calls++;
-        hands.begin(new Command.Read(SERVICE));
+        context.begin(new Command.Read(SERVICE));
         if (!servers.isEmpty()) {
-            hands.call(new NodeId(servers.get(0)), calls);
+            context.call(new NodeId(servers.get(0)), calls);
         }
-        hands.waits(callee);
-        hands.work(patienceNanos);
+        context.waits(callee);
+        context.work(patienceNanos);
     }
 
     @Override
-    public void called(long number, NodeId server, Hands hands) {
+    public void called(long number, NodeId server, RecipeContext context) {
         if (calling && number == calls) {
             calling = false;
-            hands.doneBy(server);
-            hands.work(everyNanos);
+            context.doneBy(server);
+            context.work(everyNanos);
         }
     }
 
     /** The pause, or the call, goes on. */
     @Override
-    public void suspended(Hands hands) {
-        hands.work(patienceNanos);
+    public void suspended(RecipeContext context) {
+        context.work(patienceNanos);
     }
 
     @Override
-    public void ended(Hands hands) {
-        hands.work(patienceNanos);
+    public void ended(RecipeContext context) {
+        context.work(patienceNanos);
     }
 }

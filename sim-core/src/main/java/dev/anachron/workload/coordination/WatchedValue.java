@@ -9,8 +9,8 @@ import dev.anachron.base.ZnodeRequest.Verb;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
-import dev.anachron.workload.Hands;
 import dev.anachron.workload.Recipe;
+import dev.anachron.workload.RecipeContext;
 import dev.anachron.workload.WorkloadKind;
 
 import java.util.Arrays;
@@ -58,35 +58,35 @@ public final class WatchedValue implements Recipe {
     // The copy
 
     @Override
-    public void joined(Hands hands) {
-        read(true, hands);
-        goOn(hands);
+    public void joined(RecipeContext context) {
+        read(true, context);
+        goOn(context);
     }
 
     /** The value may have been asked for and not answered. */
     @Override
-    public void reconnected(Hands hands) {
-        read(true, hands);
+    public void reconnected(RecipeContext context) {
+        read(true, context);
     }
 
     @Override
-    public void told(String path, Hands hands) {
+    public void told(String path, RecipeContext context) {
         if (bugs.contains(WatchBug.COUNT_EVENTS) && value instanceof Value.Int number) {
             value = Value.of(number.number() + 1);
-            version = hands.seen(); // the change of which it was told
+            version = context.seen(); // the change of which it was told
         }
-        read(!bugs.contains(WatchBug.WATCH_ONCE), hands);
+        read(!bugs.contains(WatchBug.WATCH_ONCE), context);
     }
 
-    private void read(boolean watch, Hands hands) {
+    private void read(boolean watch, RecipeContext context) {
         if (bugs.contains(WatchBug.READ_THEN_WATCH)) {
-            hands.ask(Verb.GET, CONFIG, false);
+            context.ask(Verb.GET, CONFIG, false);
         }
-        hands.ask(Verb.GET, CONFIG, watch);
+        context.ask(Verb.GET, CONFIG, watch);
     }
 
     @Override
-    public void answered(ZnodeRequest asked, Value answer, Version changed, Hands hands) {
+    public void answered(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
         boolean counts = known && bugs.contains(WatchBug.COUNT_EVENTS);
         boolean onlyToWatch = asked.watch() && bugs.contains(WatchBug.READ_THEN_WATCH);
         if (!counts && !onlyToWatch) {
@@ -94,37 +94,37 @@ public final class WatchedValue implements Recipe {
             version = changed;
         }
         if (asked.watch()) {
-            hands.waits(to -> to.word("a change of /" + CONFIG + ", which it watched"));
+            context.waits(to -> to.word("a change of /" + CONFIG + ", which it watched"));
         }
         if (!known) {
             known = true;
-            hands.work(everyNanos);
+            context.work(everyNanos);
         }
     }
 
     // Its use
 
     @Override
-    public void worked(Hands hands) {
-        hands.begin(new Command.Read(CONFIG));
-        hands.doneFromCopy(value, version);
-        hands.work(everyNanos);
+    public void worked(RecipeContext context) {
+        context.begin(new Command.Read(CONFIG));
+        context.doneFromCopy(value, version);
+        context.work(everyNanos);
     }
 
     @Override
-    public void suspended(Hands hands) {
-        goOn(hands);
+    public void suspended(RecipeContext context) {
+        goOn(context);
     }
 
     @Override
-    public void ended(Hands hands) {
-        goOn(hands);
+    public void ended(RecipeContext context) {
+        goOn(context);
     }
 
     /** The end of a connection has stopped the timer. An old value is better than none, if there is one. */
-    private void goOn(Hands hands) {
+    private void goOn(RecipeContext context) {
         if (known) {
-            hands.work(everyNanos);
+            context.work(everyNanos);
         }
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param traitors the nodes that may lie
  * @param finalReads whether it ends with reads at every node
  */
-record Stage(
+record Configuration(
         Draft draft,
         Setup calm,
         TimeScales scales,
@@ -30,7 +30,7 @@ record Stage(
         List<String> traitors,
         boolean finalReads) {
 
-    static Stage draw(Subject subject, RandomStream random) {
+    static Configuration draw(Subject subject, RandomStream random) {
         Subject.Size size = random.chance(0.5) ? subject.sizes.get(0) : random.pick(subject.sizes);
         Draft draft = size.draft();
         for (Map.Entry<String, List<String>> setting : subject.varied.entrySet()) {
@@ -39,7 +39,7 @@ record Stage(
                     FaultSampler.TREES.of(random.pick(setting.getValue())));
         }
         Setup calm = subject.varied.isEmpty() ? size.setup() : draft.setup().orElse(size.setup());
-        Demands.Row row = row(subject, calm, random);
+        RequiredPromises.Row row = row(subject, calm, random);
         TimeScales scales = TimeScales.draw(subject, random);
         if (!subject.scope.keeps(Scope.Part.LATENCY)
                 && row.tolerated().contains(FailureMode.DELAY)) {
@@ -59,20 +59,20 @@ record Stage(
                                 .stream())
                 .toList();
         List<String> nodes = Parties.names(calm.cluster().nodes());
-        return new Stage(
+        return new Configuration(
                 Load.drawn(draft, calm, subject, scales, random),
                 calm,
                 scales,
                 disruptions,
                 (random.chance(0.5) ? nodes : random.shuffled(nodes)).subList(0, row.traitors()),
-                row.promises().stream().anyMatch(Demands::needsFinalReads));
+                row.promises().stream().anyMatch(RequiredPromises::needsFinalReads));
     }
 
     /** The promises to aim at. With fewer kinds of faults more promises are judged, so such a row is preferred. */
-    private static Demands.Row row(Subject subject, Setup calm, RandomStream random) {
-        List<Demands.Row> rows = subject.demands.rows(calm);
+    private static RequiredPromises.Row row(Subject subject, Setup calm, RandomStream random) {
+        List<RequiredPromises.Row> rows = subject.requiredPromises.rows(calm);
         if (rows.isEmpty()) {
-            return new Demands.Row(List.of(), EnumSet.copyOf(FailureMode.BENIGN), 0, true);
+            return new RequiredPromises.Row(List.of(), EnumSet.copyOf(FailureMode.BENIGN), 0, true);
         }
         return Stream.of(random.pick(rows), random.pick(rows), random.pick(rows))
                 .min(Comparator.comparingInt(one -> one.tolerated().size()))

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * The state of a party between two events, with the events that first led to it. A node cannot be
  * copied, but it can be created again by repeating these.
  */
-final class Local {
+final class LocalState {
     final int party;
     final long code;
     /** The previous state; null at the start. */
-    final @Nullable Local before;
+    final @Nullable LocalState before;
 
     final @Nullable Input input;
     /** The content of its disk. */
@@ -29,10 +29,10 @@ final class Local {
     @Nullable
     Step restarted;
 
-    Local(
+    LocalState(
             int party,
             long code,
-            @Nullable Local before,
+            @Nullable LocalState before,
             @Nullable Input input,
             List<Durable> saved,
             List<Timer> timers) {

@@ -24,17 +24,17 @@ import java.util.TreeMap;
  * @param before the nodes that have kept the version of an earlier upgrade
  * @param yaml the scenario with these versions from the start
  */
-public record Stage(String version, List<NodeId> upgraded, List<NodeId> before, String yaml) {
-    public Stage {
+public record VersionMix(String version, List<NodeId> upgraded, List<NodeId> before, String yaml) {
+    public VersionMix {
         upgraded = List.copyOf(upgraded);
         before = List.copyOf(before);
     }
 
     /**
-     * All stages of the upgrades in a scenario, from the one before the first to the one after the
+     * All mixes of the upgrades in a scenario, from the one before the first to the one after the
      * last, ways back included; empty if there is none, or if one goes by roles, which change.
      */
-    public static List<Stage> of(String yaml) {
+    public static List<VersionMix> of(String yaml) {
         Setup setup = setup(yaml);
         List<NodeId> nodes = setup.cluster().nodes();
         List<Upgrade> upgrades = setup.faults().stream()
@@ -48,7 +48,7 @@ public record Stage(String version, List<NodeId> upgraded, List<NodeId> before, 
                 .versions()
                 .forEach((name, version) ->
                         version.nodes().forEach(node -> versions.put(node, name)));
-        Map<String, Stage> stages = new LinkedHashMap<>();
+        Map<String, VersionMix> mixes = new LinkedHashMap<>();
         List<NodeId> earlier = new ArrayList<>();
         for (Upgrade upgrade : upgrades) {
             List<NodeId> order = upgrade.targets().equals(List.of("all"))
@@ -57,46 +57,46 @@ public record Stage(String version, List<NodeId> upgraded, List<NodeId> before, 
             if (!nodes.containsAll(order)) {
                 return List.of();
             }
-            if (stages.isEmpty()) {
+            if (mixes.isEmpty()) {
                 add(
-                        new Stage(
+                        new VersionMix(
                                 upgrade.version(),
                                 List.of(),
                                 List.of(),
                                 with(versions, setup, yaml)),
-                        stages);
+                        mixes);
             }
             earlier.removeAll(order);
             for (int steps = 1; steps <= order.size(); steps++) {
                 versions.put(order.get(steps - 1), upgrade.version());
                 add(
-                        new Stage(
+                        new VersionMix(
                                 upgrade.version(),
                                 order.subList(0, steps),
                                 earlier,
                                 with(versions, setup, yaml)),
-                        stages);
+                        mixes);
             }
             for (int steps = 1; upgrade.backNanos() > 0 && steps <= order.size(); steps++) {
                 versions.remove(order.get(steps - 1));
                 add(
-                        new Stage(
+                        new VersionMix(
                                 upgrade.version(),
                                 order.subList(steps, order.size()),
                                 earlier,
                                 with(versions, setup, yaml)),
-                        stages);
+                        mixes);
             }
             if (upgrade.backNanos() == 0) {
                 earlier.addAll(order);
             }
         }
-        return List.copyOf(stages.values());
+        return List.copyOf(mixes.values());
     }
 
     /** Clusters that were there before need not be explored again. */
-    private static void add(Stage stage, Map<String, Stage> stages) {
-        stages.putIfAbsent(stage.yaml, stage);
+    private static void add(VersionMix mix, Map<String, VersionMix> mixes) {
+        mixes.putIfAbsent(mix.yaml, mix);
     }
 
     private static String with(Map<NodeId, String> versions, Setup setup, String yaml) {

@@ -6,7 +6,7 @@ import java.util.Arrays;
  * Work to do, as a queue with two ends: entries added at the front are taken first, the latest of
  * these before the others. Those added at the back follow in their order.
  */
-final class Agenda {
+final class WorkDeque {
     private int[] front = new int[16];
     private int inFront;
     private int[] behind = new int[16];

@@ -5,10 +5,10 @@ import java.util.Iterator;
 import java.util.Spliterator;
 
 /** What can only be gone through from the beginning, as a collection, so that it has streams. */
-final class Sequence<T> extends AbstractCollection<T> {
+final class IterableCollection<T> extends AbstractCollection<T> {
     private final Iterable<T> all;
 
-    Sequence(Iterable<T> all) {
+    IterableCollection(Iterable<T> all) {
         this.all = all;
     }
 

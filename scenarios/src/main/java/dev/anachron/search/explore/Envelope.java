@@ -8,4 +8,4 @@ import dev.anachron.spi.Message;
  * @param number in the order of first use
  * @param code a hash of this number
  */
-record Letter(int number, long code, int from, int to, Message message) {}
+record Envelope(int number, long code, int from, int to, Message message) {}

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param source the sender that it names; null for the node itself
  * @param body the other fields
  */
-record Letter(String type, @Nullable String source, RawObject body) implements Message {
+record ProgramMessage(String type, @Nullable String source, RawObject body) implements Message {
     @Override
     public void describe(Description to) {
         to.word(type);

@@ -14,7 +14,7 @@ import java.util.Set;
  * it overwrites. If several changes are possible, the earliest is tried first, and a state that led
  * nowhere is not tried again.
  */
-final class Search {
+final class InterleavingSearch {
     /** The result of a search. */
     enum Outcome {
         FITS,
@@ -61,7 +61,7 @@ final class Search {
         }
     }
 
-    Search(Order order) {
+    InterleavingSearch(Order order) {
         this.order = order;
         this.on = order.dependencies();
         int size = on.size();

@@ -9,7 +9,7 @@ import dev.anachron.base.ZnodeRequest;
 import dev.anachron.spi.Fact;
 
 /** The means by which a {@link Recipe} acts. */
-public interface Hands {
+public interface RecipeContext {
     /** The name of the client. */
     String client();
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param broken all promises that it breaks, also after its first violation; empty unless a hunt goes on after a finding
  * @param suffered those of {@link #TELLING} that its faults cause
  */
-public record Sighting(
+public record FailedRun(
         long run, Symptom symptom, String yaml, List<String> broken, Set<FailureMode> suffered)
         implements Serializable {
 
@@ -27,24 +27,24 @@ public record Sighting(
     private static final Set<FailureMode> TELLING =
             Set.of(FailureMode.CRASH, FailureMode.RECONFIGURATION);
 
-    public Sighting {
+    public FailedRun {
         broken = List.copyOf(broken);
         suffered =
                 suffered.stream().filter(TELLING::contains).collect(Collectors.toUnmodifiableSet());
     }
 
     /** The same run, as far as its smallest scenario needs these failures. */
-    public Sighting reducedTo(Draft smallest) {
-        return new Sighting(
+    public FailedRun reducedTo(Draft smallest) {
+        return new FailedRun(
                 run,
                 symptom,
                 yaml,
                 broken,
-                smallest.setup().map(Demands::failures).orElse(suffered));
+                smallest.setup().map(RequiredPromises::failures).orElse(suffered));
     }
 
     /** Whether both may have one cause, and nothing tells them apart. An exception has its line for that. */
-    public boolean repeats(Sighting other) {
+    public boolean repeats(FailedRun other) {
         return sharesCauseWith(other)
                 && (symptom.kind() == Symptom.Kind.EXCEPTION
                         || (suffered.equals(other.suffered)
@@ -60,7 +60,7 @@ public record Sighting(
      * Whether both may have one cause. Exceptions have if they have one line. A mistake that breaks one promise mostly goes
      * on to break others, so runs have if they share a violation.
      */
-    public boolean sharesCauseWith(Sighting other) {
+    public boolean sharesCauseWith(FailedRun other) {
         boolean exceptions = symptom.kind() == Symptom.Kind.EXCEPTION
                 && other.symptom.kind() == Symptom.Kind.EXCEPTION;
         return exceptions

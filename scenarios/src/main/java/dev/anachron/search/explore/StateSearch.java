@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Examines state after state until all are known, a promise is broken, or a limit is reached. */
-final class Search implements Space.Visitor {
+final class StateSearch implements Space.Visitor {
     private static final int NOW_AND_THEN = 1 << 14;
 
     private final Space space;
@@ -30,7 +30,7 @@ final class Search implements Space.Visitor {
     private int breachParent;
     private int breachChoice;
 
-    Search(Space space, State start, Bounds bounds, Explorer.Watcher watcher) {
+    StateSearch(Space space, State start, Bounds bounds, Explorer.Watcher watcher) {
         this.space = space;
         this.start = start;
         this.bounds = bounds;

@@ -33,7 +33,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The promises that a set-up must keep: those of its protocol whose preconditions it meets, and those that the user names. */
-final class Demands {
+final class RequiredPromises {
 
     /** The promises that do not depend on what clients read. */
     private static final List<String> OF_NODES =
@@ -67,7 +67,7 @@ final class Demands {
      *
      * @param commands a sample of what clients send
      */
-    Demands(Scope scope, List<String> named, List<Command> commands) {
+    RequiredPromises(Scope scope, List<String> named, List<Command> commands) {
         this.scope = scope;
         this.named = named;
         this.commands = commands;
@@ -148,7 +148,7 @@ final class Demands {
                 && applies(kept, setup, traitors + 1, 0)) {
             traitors++;
         }
-        boolean weakened = setup.clients().stream().anyMatch(Demands::weakensReads);
+        boolean weakened = setup.clients().stream().anyMatch(RequiredPromises::weakensReads);
         return new Row(
                 kept.promises().stream()
                         .filter(promise -> !weakened || OF_NODES.contains(promise))

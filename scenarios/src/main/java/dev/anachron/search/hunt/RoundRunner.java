@@ -1,15 +1,14 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.load.yaml.Quantities;
-
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.load.Draft;
-import dev.anachron.scenario.Setup;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.run.bounded.Symptom;
+import dev.anachron.scenario.Setup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The runs of one round. */
-final class Search {
+final class RoundRunner {
 
     /** Until then most states are new, so that rare ones cannot be told from others. */
     private static final int FRESH_RUNS = 20;
@@ -28,15 +27,15 @@ final class Search {
     private final Round round;
     private final RandomStream random;
     private final Coverage coverage;
-    private final Tried tried = new Tried();
-    private final List<Sighting> sightings = new ArrayList<>();
+    private final HuntStatistics statistics = new HuntStatistics();
+    private final List<FailedRun> failedRuns = new ArrayList<>();
 
     /** The experiment that is running, for another thread that gives this one up. */
     private volatile @Nullable Experiment running;
 
     private long askedAt;
 
-    Search(Subject subject, Round round) {
+    RoundRunner(Subject subject, Round round) {
         this.subject = subject;
         this.oracle = new Oracle(subject);
         this.round = round;
@@ -48,48 +47,50 @@ final class Search {
      * Runs the round.
      *
      * @param goesOn is asked before each run
-     * @param seen hears of each sighting at once
+     * @param seen hears of each failed run at once
      */
-    Round.Result run(BooleanSupplier goesOn, Consumer<Sighting> seen) {
-        while (tried.runs() < round.runs()
-                && (sightings.isEmpty() || subject.scope.all())
+    Round.Result run(BooleanSupplier goesOn, Consumer<FailedRun> seen) {
+        while (statistics.runs() < round.runs()
+                && (failedRuns.isEmpty() || subject.scope.all())
                 && goesOn.getAsBoolean()) {
-            Sighting sighting = run(next());
-            if (sighting != null) {
-                sightings.add(sighting);
-                seen.accept(sighting);
+            FailedRun failedRun = run(next());
+            if (failedRun != null) {
+                failedRuns.add(failedRun);
+                seen.accept(failedRun);
             }
         }
-        tried.reached(coverage.states());
-        return new Round.Result(tried, sightings);
+        statistics.reached(coverage.states());
+        return new Round.Result(statistics, failedRuns);
     }
 
     private Experiment next() {
-        Coverage.Visit rare =
-                tried.runs() >= FRESH_RUNS && random.chance(0.5) ? coverage.rare(random) : null;
+        Coverage.Visit rare = statistics.runs() >= FRESH_RUNS && random.chance(0.5)
+                ? coverage.rare(random)
+                : null;
         if (rare == null) {
-            return new FaultSampler(Stage.draw(subject, random), coverage.vocabulary, random)
+            return new FaultSampler(
+                            Configuration.draw(subject, random), coverage.vocabulary, random)
                     .fresh();
         }
         FaultSampler sampler =
-                new FaultSampler(rare.experiment.stage(), coverage.vocabulary, random);
+                new FaultSampler(rare.experiment.configuration(), coverage.vocabulary, random);
         return random.chance(0.4)
                 ? sampler.reseeded(rare.experiment, rare.atNanos)
                 : sampler.continued(rare.experiment, rare.atNanos);
     }
 
-    /** Runs an experiment; returns its sighting if it has a new symptom. */
-    private @Nullable Sighting run(Experiment experiment) {
+    /** Runs an experiment; returns its run if it has a new symptom. */
+    private @Nullable FailedRun run(Experiment experiment) {
         running = experiment;
         Draft draft = experiment.draft(subject);
         Setup setup = draft.setup().orElse(null);
         if (setup == null) {
-            tried.addInvalid();
+            statistics.addInvalid();
             return null;
         }
         coverage.begin(experiment);
         RunResult outcome = oracle.judge(setup, experiment.seed(), coverage);
-        tried.add(experiment, outcome);
+        statistics.add(experiment, outcome);
         Symptom symptom = outcome.symptom();
         if (symptom == null) {
             return null;
@@ -98,15 +99,15 @@ final class Search {
         Run run = ended == null ? null : ended.run();
         long endNanos = run == null ? setup.durationNanos() : run.simulatedNanos();
         Draft cut = cut(draft, setup, endNanos);
-        Sighting bare = new Sighting(0, symptom, "", List.of(), Set.of()).reducedTo(cut);
-        if (sightings.stream().anyMatch(bare::repeats)) {
+        FailedRun bare = new FailedRun(0, symptom, "", List.of(), Set.of()).reducedTo(cut);
+        if (failedRuns.stream().anyMatch(bare::repeats)) {
             return null;
         }
         List<String> broken = subject.scope.all() && run != null
                 ? oracle.broken(setup.lasting(endNanos + subject.quietNanos()), experiment.seed())
                 : List.of();
-        return new Sighting(
-                round.first() + tried.runs(),
+        return new FailedRun(
+                round.first() + statistics.runs(),
                 symptom,
                 Reduction.expecting(cut, symptom, subject).yaml(),
                 broken,
@@ -115,8 +116,8 @@ final class Search {
 
     /** The scenario up to a moment. */
     private static Draft cut(Draft whole, Setup setup, long endNanos) {
-        Draft draft =
-                whole.withText("duration", Quantities.durationText(Math.max(SimTime.MICRO, endNanos + 1)));
+        Draft draft = whole.withText(
+                "duration", Quantities.durationText(Math.max(SimTime.MICRO, endNanos + 1)));
         for (int i = setup.faults().size(); i >= 1; i--) {
             draft = setup.faults().get(i - 1).atNanos() > endNanos
                     ? draft.without("faults." + i)
@@ -141,11 +142,11 @@ final class Search {
     Round.Result hung(String why) {
         Experiment experiment = running;
         return new Round.Result(
-                new Tried(),
+                new HuntStatistics(),
                 experiment == null
                         ? List.of()
-                        : List.of(new Sighting(
-                                round.first() + tried.runs() + 1,
+                        : List.of(new FailedRun(
+                                round.first() + statistics.runs() + 1,
                                 Symptom.abort(why),
                                 experiment.draft(subject).yaml(),
                                 List.of(),

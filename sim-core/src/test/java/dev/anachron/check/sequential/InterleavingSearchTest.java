@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The search by itself. The checker draws the certain consequences first, which leave it little to try;
  * here it has to find out everything, and must come to the same end.
  */
-class SearchTest {
+class InterleavingSearchTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");
     private static final String KEYS = "xyz";
     private static final long AMPLE = 1_000_000;
@@ -37,7 +37,8 @@ class SearchTest {
                 new Sequential().check(new Dossier(history, NO_TRACE)).status() == Status.VALID;
         assertThat(search(history).run(AMPLE))
                 .as(() -> history.operations().toString())
-                .isEqualTo(fits ? Search.Outcome.FITS : Search.Outcome.NONE);
+                .isEqualTo(
+                        fits ? InterleavingSearch.Outcome.FITS : InterleavingSearch.Outcome.NONE);
         fitting += fits ? 1 : 0;
     }
 
@@ -50,13 +51,13 @@ class SearchTest {
         FITS | 318 | c3 write y=1 [0,9]; c2 write y=2 [0,9]; c2 write x=3 [10,19]; c2 write y=4 [20,29]; c1 write x=5 [0,9]; c1 write x=6 [10,19]; c2 read y → 1 [30,39]; c3 write x=7 [10,19]; c2 write x=8 [40,49]; c3 write x=9 [20,29]
         NONE | 877 | c3 write y=1 [0,9]; c3 write y=2 [10,19]; c1 write y=3 [0,9]; c3 write x=4 [20,29]; c3 write x=5 [30,39]; c3 read y → 7 [40,49]; c2 write y=6 [0,9]; c3 write y=7 [50,59]; c1 write y=8 [10,19]; c1 write x=9 [20,29]
         """)
-    void endsWithinItsBudget(Search.Outcome outcome, long steps, String text) {
+    void endsWithinItsBudget(InterleavingSearch.Outcome outcome, long steps, String text) {
         History history = HistoryText.parse(text.replace(";", "\n"));
-        Search search = search(history);
+        InterleavingSearch search = search(history);
         assertThat(search.run(AMPLE)).isEqualTo(outcome);
         assertThat(search.steps()).isEqualTo(steps);
         assertThat(search(history).run(steps)).isEqualTo(outcome);
-        assertThat(search(history).run(steps / 2)).isEqualTo(Search.Outcome.OPEN);
+        assertThat(search(history).run(steps / 2)).isEqualTo(InterleavingSearch.Outcome.OPEN);
     }
 
     @ParameterizedTest
@@ -73,8 +74,9 @@ class SearchTest {
         assertThat(verdict.status()).isEqualTo(status);
     }
 
-    private static Search search(History history) {
-        return new Search(Order.causal(Dependencies.of(new Dossier(history, NO_TRACE))));
+    private static InterleavingSearch search(History history) {
+        return new InterleavingSearch(
+                Order.causal(Dependencies.of(new Dossier(history, NO_TRACE))));
     }
 
     /** Each read returns nothing, or what somebody writes to its object at some time. */

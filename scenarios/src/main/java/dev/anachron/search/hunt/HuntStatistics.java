@@ -3,9 +3,9 @@ package dev.anachron.search.hunt;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Doubt;
-import dev.anachron.scenario.Setup;
 import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.RunResult;
+import dev.anachron.scenario.Setup;
 
 import java.io.Serializable;
 import java.util.Collections;
@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** What some runs have tried and covered. */
-public final class Tried implements Serializable {
+public final class HuntStatistics implements Serializable {
 
     private static final long serialVersionUID = 1L;
 
@@ -43,7 +43,7 @@ public final class Tried implements Serializable {
     void add(Experiment experiment, RunResult result) {
         runs++;
         undecided += result instanceof RunResult.OutOfBudget ? 1 : 0;
-        Setup.Cluster cluster = experiment.stage().calm().cluster();
+        Setup.Cluster cluster = experiment.configuration().calm().cluster();
         sizes.add(cluster.nodes().size() - cluster.shards().routers().size());
         Assessment ended = result.assessment();
         if (ended != null) {
@@ -84,7 +84,7 @@ public final class Tried implements Serializable {
         states.addAll(some);
     }
 
-    void add(Tried round) {
+    void add(HuntStatistics round) {
         runs += round.runs;
         undecided += round.undecided;
         tests += round.tests;

@@ -8,14 +8,14 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Finds scenarios by words. Each word must begin a word of the scenario, so that "lock" does not find "clock". */
-public final class Search {
+public final class CatalogueSearch {
     private static final Pattern SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}]+");
 
-    private Search() {}
+    private CatalogueSearch() {}
 
     /** The scenarios with all these words in name, question and tags. If there are none, stories count, too. */
     public static List<Heading> find(String query, List<Heading> among) {
-        List<Heading> found = find(query, among, Search::title);
+        List<Heading> found = find(query, among, CatalogueSearch::title);
         return found.isEmpty() ? find(query, among, one -> title(one) + " " + one.story()) : found;
     }
 

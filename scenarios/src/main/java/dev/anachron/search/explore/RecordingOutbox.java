@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The actions that a handler requests. All of them take effect at once. */
-final class Deeds implements Outbox {
+final class RecordingOutbox implements Outbox {
     /** A message with its receiver. */
     record Sent(NodeId to, Message message) {}
 
@@ -21,7 +21,7 @@ final class Deeds implements Outbox {
     /** The timers that are set, including those from before. */
     final List<Timer> timers;
 
-    Deeds(List<Timer> timers) {
+    RecordingOutbox(List<Timer> timers) {
         this.timers = new ArrayList<>(timers);
     }
 

@@ -1,0 +1,184 @@
+package dev.anachron.base;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Searches a description, at any depth, for a named number, such as the term in
+ * {@code AppendEntries term=3 […]}, or for a key. So code can read a message without knowing its
+ * protocol.
+ */
+public sealed class DescriptionSearch implements Description permits Search {
+    private final String name;
+    private final LongPredicate wanted;
+    private final String key;
+    private boolean found;
+    private OptionalLong number = OptionalLong.empty();
+    private Version version = Version.NONE;
+    private String text = "";
+    private Version sought = Version.NONE;
+    private @Nullable Value item;
+
+    DescriptionSearch(String name, LongPredicate wanted, String key) {
+        this.name = name;
+        this.wanted = wanted;
+        this.key = key;
+    }
+
+    /** Whether the description contains {@code name=number}. */
+    public static boolean saysNumber(Described described, String name, long number) {
+        return new DescriptionSearch(name, value -> value == number, "").in(described);
+    }
+
+    /** The first number with this name. */
+    public static OptionalLong number(Described described, String name) {
+        DescriptionSearch search = new DescriptionSearch(name, value -> true, "");
+        search.in(described);
+        return search.number;
+    }
+
+    /** Whether the description contains this key. */
+    public static boolean saysKey(Described described, String key) {
+        return new DescriptionSearch("", value -> false, key).in(described);
+    }
+
+    /** The first version with this name; {@link Version#NONE} if there is none. */
+    public static Version version(Described described, String name) {
+        DescriptionSearch search = new DescriptionSearch(name, value -> false, "");
+        search.in(described);
+        return search.version;
+    }
+
+    /** Whether the description contains this version, with or without a name. */
+    public static boolean saysVersion(Described described, Version wanted) {
+        DescriptionSearch search = new DescriptionSearch("", value -> false, "");
+        search.sought = wanted;
+        return search.in(described);
+    }
+
+    /** Whether the description contains this item in an object's state. An item that a command names does not count. */
+    public static boolean holdsItem(Described described, Value item) {
+        DescriptionSearch search = new DescriptionSearch("", value -> false, "");
+        search.item = item;
+        return search.in(described);
+    }
+
+    /** The first text with this name; empty if there is none. */
+    public static String text(Described described, String name) {
+        DescriptionSearch search = new DescriptionSearch(name, value -> false, "");
+        search.in(described);
+        return search.text;
+    }
+
+    private boolean in(Described described) {
+        described.describe(this);
+        return found;
+    }
+
+    @Override
+    public Description put(String called, long value) {
+        if (!found && called.equals(name) && wanted.test(value)) {
+            found = true;
+            number = OptionalLong.of(value);
+        }
+        return this;
+    }
+
+    @Override
+    public Description key(String called) {
+        found |= called.equals(key);
+        return this;
+    }
+
+    @Override
+    public Description assign(String called, long value) {
+        return key(called);
+    }
+
+    @Override
+    public Description assign(String called, long value, long other) {
+        return key(called);
+    }
+
+    @Override
+    public Description value(Described other) {
+        if (item != null && other instanceof Value value) {
+            found |= value.equals(item) || Value.items(value).contains(item);
+        } else if (item == null || !(other instanceof Command)) {
+            other.describe(this);
+        }
+        return this;
+    }
+
+    @Override
+    public Description assign(String called, Value value) {
+        return item != null ? value(value) : Description.super.assign(called, value);
+    }
+
+    @Override
+    public Description list(List<? extends Described> items) {
+        items.forEach(this::value);
+        return this;
+    }
+
+    // Parts that are never searched for
+
+    @Override
+    public Description word(String word) {
+        return this;
+    }
+
+    @Override
+    public Description value(long value) {
+        return this;
+    }
+
+    @Override
+    public Description value(String text) {
+        return this;
+    }
+
+    @Override
+    public Description put(String called, String said) {
+        if (called.equals(name) && text.isEmpty()) {
+            text = said;
+        }
+        return this;
+    }
+
+    @Override
+    public Description put(String called, Version value) {
+        if (called.equals(name) && version.equals(Version.NONE)) {
+            version = value;
+        }
+        return value(value);
+    }
+
+    @Override
+    public Description value(Version value) {
+        found |= !sought.equals(Version.NONE) && value.equals(sought);
+        return this;
+    }
+
+    @Override
+    public Description serial(long value) {
+        return this;
+    }
+
+    @Override
+    public Description operation(NodeId client, long serial) {
+        return this;
+    }
+
+    @Override
+    public Description instant(long atNanos) {
+        return this;
+    }
+
+    @Override
+    public Description span(long nanos) {
+        return this;
+    }
+}
