@@ -27,7 +27,8 @@ class CompiledTest {
 
     @BeforeAll
     void load() throws Exception {
-        context.eval("js", "globalThis.self = globalThis");
+        // Every browser has these two, but plain JavaScript does not.
+        context.eval("js", "globalThis.self = globalThis; globalThis.performance = { now: Date.now }");
         context.eval(
                 Source.newBuilder("js", Path.of("target", "engine", "engine.js").toFile())
                         .build());

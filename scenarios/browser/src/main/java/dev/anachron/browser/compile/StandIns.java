@@ -1,5 +1,6 @@
 package dev.anachron.browser.compile;
 
+
 import dev.anachron.base.PureMath;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.store.TraceStores;
@@ -30,6 +31,10 @@ import java.util.stream.Stream;
 
 /** Methods of the JDK that the compiler for browsers lacks, or gets wrong without a word. */
 public final class StandIns {
+    private static final double LOG10_OF_E = 0x1.bcb7b1526e50ep-2;
+    private static final double LOG10_OF_2_HIGH = 0x1.34413509f6p-2;
+    private static final double LOG10_OF_2_LOW = 0x1.9fef311f12b36p-42;
+
     private StandIns() {}
 
     // Wrong there
@@ -59,6 +64,19 @@ public final class StandIns {
     @InsteadOf(type = StrictMath.class, method = "log", isStatic = true)
     public static double log(double x) {
         return PureMath.log(x);
+    }
+
+    /** Theirs divides two logarithms, so that of 1000 is below 3. This is the method of fdlibm's {@code e_log10.c}. */
+    @InsteadOf(type = StrictMath.class, method = "log10", isStatic = true)
+    public static double log10(double x) {
+        if (!(x > 0) || Double.isInfinite(x)) {
+            return PureMath.log(x);
+        }
+        int shift = x < Double.MIN_NORMAL ? 54 : 0;
+        long bits = Double.doubleToLongBits(x * (double) (1L << shift));
+        int exponent = (int) (bits >> 52) - 1023 - shift + (x < 1 ? 1 : 0);
+        double rest = Double.longBitsToDouble(bits - ((long) (exponent + shift) << 52));
+        return exponent * LOG10_OF_2_LOW + LOG10_OF_E * PureMath.log(rest) + exponent * LOG10_OF_2_HIGH;
     }
 
     @InsteadOf(type = StrictMath.class, method = "pow", isStatic = true)
