@@ -43,6 +43,9 @@
     <test.java>-XX:+UseSerialGC -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -Djava.awt.headless=true -Dfile.encoding=UTF-8</test.java>
     <!-- Short tests end before that compiler pays at all. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</test.compiler>
+    <!-- `mvn test` runs the tests without a tag, and `verify` then all that are not omitted. CONTRIBUTING.md has the tags. -->
+    <tags.quick>none()</tags.quick>
+    <tags.omitted>package,long,long-1,long-2,long-3,long-4,long-5,long-6,long-7,long-8</tags.omitted>
 
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
@@ -460,7 +463,31 @@
             <runOrder>alphabetical</runOrder>
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Tags select tests, so the name of a class does not matter. -->
+            <includes>
+              <include>**/*</include>
+            </includes>
+            <excludedGroups>${tags.omitted}</excludedGroups>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-test</id>
+              <configuration>
+                <groups>${tags.quick}</groups>
+                <argLine>${test.java} ${test.compiler}</argLine>
+              </configuration>
+            </execution>
+            <execution>
+              <id>slow</id>
+              <phase>integration-test</phase>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <configuration>
+                <groups>any()</groups>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
 
         <plugin>
@@ -579,41 +606,18 @@
   </build>
 
   <profiles>
-    <!-- The tests in a module's src/test/slow.txt are left to `mvn verify`, and those in long.txt to .ci/long. -Dtest runs any. -->
+    <!-- -Dtest runs the tests that it names, whatever their tags. -->
     <profile>
-      <id>slow-tests</id>
+      <id>named-tests</id>
       <activation>
-        <file>
-          <exists>${basedir}/src/test/slow.txt</exists>
-        </file>
+        <property>
+          <name>test</name>
+        </property>
       </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration>
-                  <excludesFile>src/test/slow.txt</excludesFile>
-                  <argLine>${test.java} ${test.compiler}</argLine>
-                </configuration>
-              </execution>
-              <execution>
-                <id>slow</id>
-                <phase>integration-test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includesFile>src/test/slow.txt</includesFile>
-                  <excludesFile>src/test/long.txt</excludesFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <properties>
+        <tags.quick>any() | none()</tags.quick>
+        <tags.omitted/>
+      </properties>
     </profile>
 
     <!--
@@ -838,6 +842,10 @@
                 </goals>
                 <configuration>
                   <reportsDirectory>${project.build.directory}/surefire-reports-25</reportsDirectory>
+                  <!-- These need the jar, which is not packed yet. -->
+                  <excludes>
+                    <exclude>**/*IT</exclude>
+                  </excludes>
                 </configuration>
               </execution>
             </executions>

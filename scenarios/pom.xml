@@ -329,7 +329,7 @@
       </build>
     </profile>
 
-    <!-- For .ci/long: the driver with which tests open the report's page in the Chromium that is installed. -->
+    <!-- The driver with which tests open the report's page in the Chromium that is installed. -->
     <profile>
       <id>browser</id>
       <dependencies>

@@ -117,7 +117,7 @@
                 histories try smaller ones, and the longest are left out. That can only lower the score.
               -->
               <excludedGroups>
-                <param>long</param>
+                <param>not-for-mutants</param>
               </excludedGroups>
               <excludedTestClasses>
                 <param>dev.anachron.check.SmallHistoriesAreAllTest</param>
@@ -128,6 +128,8 @@
                 <jvmArg>-Danachron.all=2</jvmArg>
                 <jvmArg>-Danachron.tries=500</jvmArg>
               </jvmArgs>
+              <!-- Otherwise it would omit the tags that `verify` omits. -->
+              <parseSurefireConfig>false</parseSurefireConfig>
               <threads>2</threads>
               <timestampedReports>false</timestampedReports>
               <outputFormats>

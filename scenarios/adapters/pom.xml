@@ -41,9 +41,6 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <includes>
-            <include>**/*IT.java</include>
-          </includes>
           <argLine>${test.java} ${test.compiler}</argLine>
           <forkCount>1</forkCount>
         </configuration>

@@ -98,12 +98,6 @@
           <execution>
             <id>default-test</id>
             <phase>integration-test</phase>
-            <configuration>
-              <includes>
-                <include>**/*IT.java</include>
-                <include>**/*Test.java</include>
-              </includes>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -101,9 +101,6 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <includes>
-                <include>**/*IT.java</include>
-              </includes>
               <systemPropertyVariables>
                 <anachron.jar>${project.basedir}/../target/anachron.jar</anachron.jar>
                 <anachron.spark>${project.build.directory}</anachron.spark>

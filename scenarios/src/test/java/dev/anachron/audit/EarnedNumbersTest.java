@@ -7,12 +7,14 @@ import dev.anachron.cli.Ran;
 import dev.anachron.picture.view.chart.staleness.StalenessChart;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs whose numbers looked better than what their clients saw. */
+@Tag("slow")
 class EarnedNumbersTest {
     private static final String OWN = "src/test/resources/dev/anachron/audit/";
 

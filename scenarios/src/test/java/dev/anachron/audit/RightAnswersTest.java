@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs that a reader can check by hand, with the answers that are right. Some are scenarios of the catalogue, the
  * others are in {@code src/test/resources/dev/anachron/audit}.
  */
+@Tag("slow")
 class RightAnswersTest {
     private static final Path OWN = Path.of("src/test/resources/dev/anachron/audit");
     private static final Map<String, Judged> RUNS = new HashMap<>();

@@ -38,6 +38,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * What a story says is so, and its conclusion names the faults that {@code blame} finds. {@code -Danachron.stories=2000}
  * audits that many generated runs with a story, and every scenario of the catalogue.
  */
+@Tag("slow")
 class StoriesAreTrueTest {
     /** With fewer, two or three runs would decide whether 95 % agree. */
     private static final int RUNS = Integer.getInteger("anachron.stories", 160);
@@ -74,6 +76,7 @@ class StoriesAreTrueTest {
     private int runs;
     private int compared;
 
+    @Tag("long-1")
     @Test
     void ofGeneratedRuns() {
         int refused = 0;

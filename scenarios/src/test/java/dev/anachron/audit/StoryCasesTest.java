@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Small scenarios, with what their stories have to say and what they must not say. */
+@Tag("slow")
 class StoryCasesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/stories");
 

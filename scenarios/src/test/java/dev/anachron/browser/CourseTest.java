@@ -37,12 +37,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A site as a student uses it. */
 @ExtendWith(Screens.class)
+@Tag("long-2")
 class CourseTest {
     private static final Library LIBRARY = new Library();
     private static final String VERSION = "test";

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
+import dev.anachron.Rotation;
 import dev.anachron.library.Library;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,10 +15,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * catalogue. {@code -Danachron.only=chaos,pbs} chooses some.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("package")
 class EngineTest {
     private static final Path ENGINE = Path.of("target", "engine.wasm.lzma");
     /** Length and hash, as Java has them, of each text: pages of many megabytes need not travel. */
@@ -45,9 +47,11 @@ class EngineTest {
     private Chromium chromium;
     private Page page;
 
-    static Stream<String> scenarios() {
-        String only = System.getProperty("anachron.only", "");
-        return only.isEmpty() ? new Library().names().stream() : Stream.of(only.split(","));
+    /** A shard has time for only a few. */
+    static List<String> scenarios() {
+        return Rotation.isActive()
+                ? List.of("small-election", "blocked-coordinator")
+                : Rotation.of(new Library().names());
     }
 
     @BeforeAll

@@ -2,11 +2,13 @@ package dev.anachron.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Whatever a scenario says, it is text. */
 @ExtendWith(Screens.class)
+@Tag("long-7")
 class HostileTest {
     @Test
     void aQuestionThatIsAScriptIsAQuestion(Screen screen) {

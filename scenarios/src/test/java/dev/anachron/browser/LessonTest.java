@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The questions that a page derives for a variant about which its author asks nothing. */
 @ExtendWith(Screens.class)
+@Tag("long-4")
 class LessonTest {
     @Test
     void whatHasNotHappenedIsHiddenUntilItWasPredicted(Screen screen) {

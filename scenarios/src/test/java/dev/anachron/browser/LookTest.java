@@ -11,6 +11,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** For everybody: on a projector, on a phone, on paper, in the dark, by keyboard, without scripts. */
 @ExtendWith(Screens.class)
+@Tag("long-6")
 class LookTest {
     @ParameterizedTest(name = "{0} at {1} × {2}")
     @CsvSource({

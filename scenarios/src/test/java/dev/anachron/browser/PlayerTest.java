@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.within;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.BoundingBox;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** One playhead, and all that moves it. */
 @ExtendWith(Screens.class)
+@Tag("long")
 class PlayerTest {
     @Test
     void everyDrawingCanBePointedAtAndClicked(Screen screen) {

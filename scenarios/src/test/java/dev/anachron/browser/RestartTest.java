@@ -3,11 +3,13 @@ package dev.anachron.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A page is started again without a reload, and nothing is left of what was there before. */
 @ExtendWith(Screens.class)
+@Tag("long-8")
 class RestartTest {
     /** The films of this page as plain data, unpacked by the page itself. */
     private static final String AGAIN = """

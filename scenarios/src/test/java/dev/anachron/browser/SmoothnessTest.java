@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(Screens.class)
 @EnabledIfSystemProperty(named = "anachron.smoothness", matches = "[0-9,]+")
+@Tag("long")
 class SmoothnessTest {
     private static final List<String> VIEWS =
             List.of("timeline", "messages", "cluster", "state", "clocks", "transcript");

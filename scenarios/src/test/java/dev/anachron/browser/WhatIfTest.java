@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What if a message had been lost, or a fault had not struck: the command that finds out. */
 @ExtendWith(Screens.class)
+@Tag("long-5")
 class WhatIfTest {
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
 

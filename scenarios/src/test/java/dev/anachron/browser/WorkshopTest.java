@@ -7,6 +7,7 @@ import dev.anachron.cli.Ran;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is changed in the page, the whole page follows. */
 @ExtendWith(Screens.class)
+@Tag("long-3")
 class WorkshopTest {
     private static final String CUT = "#knob-faults-1-for";
     private static final String SETTLED =

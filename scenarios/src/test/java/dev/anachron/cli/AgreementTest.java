@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * No page contradicts itself, and all texts in its pictures can be read. {@link EveryScenarioTest} has the pages of the whole catalogue and looks at them, too; here
  * {@code -Danachron.only=chaos,pbs} chooses some.
  */
+@Tag("long-5")
 class AgreementTest {
     private static final String QUICK = "dethroned-leader,two-primaries,gc-pause-lock";
 

@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Small scenarios whose right answers follow from their scripts; they expect these answers. */
+@Tag("slow")
 class AnswersTest {
     private static final Path SCENARIOS = Path.of("src/test/resources/dev/anachron/cli/answers");
 

@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Notes of a scenario's author on single moments, and values that are texts. */
+@Tag("slow")
 class CaptionsTest {
     private static final String YAML = """
             name: told

@@ -2,6 +2,8 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Rotation;
+import dev.anachron.library.Library;
 import java.lang.management.ManagementFactory;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -19,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,8 +32,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * on every other Java of this machine; where there is no other, in a fresh one of the same. {@code -Danachron.only=chaos,pbs}
  * chooses some, and {@code -Danachron.elsewhere=all} runs all on the other Javas.
  */
+@Tag("long")
 class EveryScenarioTest {
-    private static final List<String> SCENARIOS = WholeCatalogue.chosen();
+    private static final List<String> SCENARIOS = Rotation.of(new Library().names());
     private static final List<String> RUN_TWICE = SCENARIOS.stream()
             .filter(name -> System.getProperty("anachron.elsewhere", "").equals("all")
                     || SCENARIOS.indexOf(name) % 4 == 0

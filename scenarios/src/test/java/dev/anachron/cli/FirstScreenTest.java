@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a reader sees of a page before scrolling: the question, the answer, and the moments that explain it. */
+@Tag("long-7")
 class FirstScreenTest {
     private static final Pattern TAGS = Pattern.compile("<[^>]+>");
     private static final Pattern CAPTION = Pattern.compile("<li>(.*?)</li>");

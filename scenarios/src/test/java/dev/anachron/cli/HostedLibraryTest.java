@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code --with} an adapter and releases of a library, whose nodes greet each other. */
+@Tag("slow")
 class HostedLibraryTest {
     private static final String LIBRARY = """
             package greeter;

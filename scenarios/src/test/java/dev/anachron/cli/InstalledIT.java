@@ -17,6 +17,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What people do first: unpack a package or clone the sources, and start the script. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 class InstalledIT {
     private static final Path PACKAGE = Path.of(System.getProperty("anachron.package", ""));
 
@@ -32,6 +34,7 @@ class InstalledIT {
     @TempDir
     private Path folder;
 
+    @Tag("package")
     @Test
     void aPackageWorksReadOnlyWithoutMavenAndInAnyFolder() throws Exception {
         Path root = unpack(Files.createDirectories(folder.resolve("a place/it's here")));
@@ -59,6 +62,7 @@ class InstalledIT {
         assertThat(archives(2)).as("the first check does so, too").hasSize(2);
     }
 
+    @Tag("package")
     @Test
     void aPackageNeedsNoCompilerAndHasTheManualAndBothEngines() throws Exception {
         Path root = unpack(folder);
@@ -109,6 +113,7 @@ class InstalledIT {
         return names;
     }
 
+    @Tag("package")
     @Test
     void aPackageHasLicencesAManPageAndCompletion() throws Exception {
         Path root = unpack(folder);
@@ -134,6 +139,7 @@ class InstalledIT {
     }
 
     /** With the jar of this build, since a build of its own takes a minute. */
+    @Tag("long-7")
     @Test
     void theReadmesCommandsWorkInAFreshClone() throws Exception {
         Path sources = Path.of("..").toRealPath();
@@ -172,7 +178,7 @@ class InstalledIT {
     private static Path unpack(Path into) throws IOException {
         Assumptions.assumeTrue(
                 System.getProperty("anachron.package") != null,
-                ".ci/install-test builds a package for this");
+                "-Danachron.package names no package");
         try (ZipFile zip = new ZipFile(PACKAGE.toFile())) {
             for (ZipEntry entry : zip.stream().toList()) {
                 Path file = into.resolve(entry.getName());

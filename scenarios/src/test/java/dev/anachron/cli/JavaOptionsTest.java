@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The options with which the script starts Java. A stand-in for Java prints them. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 class JavaOptionsTest {
     /** Gives the archive of a run the name that the script looks for. */
     private static final String PREPARE = """

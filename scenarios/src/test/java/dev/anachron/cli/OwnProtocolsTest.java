@@ -13,10 +13,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code --with}: a protocol that is no part of the program runs like the others. */
+@Tag("long")
 class OwnProtocolsTest {
     private static final Path PAIR = Path.of("src/test/java/dev/anachron/compat/Pair.java");
     private static final String SCENARIO = """

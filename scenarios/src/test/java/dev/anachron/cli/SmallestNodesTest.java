@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The smallest nodes of the guide are complete: each runs without a needless note. */
+@Tag("slow")
 class SmallestNodesTest {
     private static final Path EXAMPLES = Path.of("../docs/examples");
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What commands print; {@link EveryScenarioTest} has what {@code run --details} prints for each scenario of the catalogue.
  * {@link Transcripts} says how to rewrite the texts.
  */
+@Tag("slow")
 class TranscriptsTest {
     private static final String HISTORIES = "src/test/resources/dev/anachron/histories/good/";
     /** Words of the commands below that stand for a path in the test's own folder. */

@@ -2,7 +2,6 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.library.Library;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,12 +30,6 @@ final class WholeCatalogue {
         for (String scenario : Arrays.asList(args).subList(1, args.length)) {
             assertFine(scenario, run(scenario, Path.of(args[0])));
         }
-    }
-
-    /** All, or those of {@code -Danachron.only=dethroned-leader,chaos}. */
-    static List<String> chosen() {
-        String only = System.getProperty("anachron.only", "");
-        return only.isEmpty() ? new Library().names() : List.of(only.split(","));
     }
 
     /** Whether its charts are written as pictures. */

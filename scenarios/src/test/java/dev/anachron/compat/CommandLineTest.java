@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scripts that were written for an earlier release find its commands, options and files. */
+@Tag("slow")
 class CommandLineTest {
     private static final Path RELEASE = Archives.ALL.resolve("a291d62");
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the program of that time: scenarios, a result, a sweep, a kept test. When a format changes, add a folder. Its
  * scenarios are a sample with every word that the earlier ones lack.
  */
+@Tag("slow")
 class FormatsTest {
     @TempDir
     private Path folder;

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Programs that use what the manual of release a291d62 shows. They must always compile and do the
  * same, so change Anachron and not these tests.
  */
+@Tag("slow")
 class ManualProgramsTest {
     @TempDir
     private Path folder;

@@ -42,12 +42,14 @@ import dev.anachron.store.TraceStores;
 import dev.anachron.workload.register.RegisterWorkload;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Programs that people wrote against the first public classes. They have to compile and to do the same for ever, so
  * change the program and not these tests.
  */
+@Tag("slow")
 class ProgramsTest {
     /** All settings, since Java code gets no defaults. */
     private static final Map<String, Object> RAFT = Map.ofEntries(

@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Release e5b532b stored a result, a test and an unfinished sweep of a scenario with every mistake
  * that later releases report. All of them open.
  */
+@Tag("slow")
 class StoredMistakesTest {
     @TempDir
     private Path folder;

@@ -22,12 +22,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The page on bug switches is made from the switches and from the scenarios that set them. The transcripts of these
  * scenarios show that the expectations named there are met.
  */
+@Tag("slow")
 class BugsReferenceTest {
     private static final List<Scenario> SCENARIOS = new ArrayList<>();
 

@@ -30,9 +30,11 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code docs/reference/catalogue.md} is made from the catalogues that the program itself uses. */
+@Tag("slow")
 class CatalogueReferenceTest {
     /** Of one number there are several: its largest value, its mean, its percentiles. */
     private static final Pattern STATISTIC = Pattern.compile("(.+)\\.(max|mean|p\\d+)");

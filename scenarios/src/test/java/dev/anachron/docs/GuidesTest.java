@@ -3,6 +3,7 @@ package dev.anachron.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.anachron.Rotation;
 import dev.anachron.cli.Ran;
 import dev.anachron.docs.Guide.Command;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Follows each {@link Guide} in an empty folder, and compares exit codes and output. It needs Python and a C compiler.
  * {@code -Danachron.only=hunt.md,sweeps.md} selects pages.
  */
+@Tag("long")
 class GuidesTest {
     private static final Path GUIDES = Path.of("../docs/guide");
 
@@ -54,11 +57,10 @@ class GuidesTest {
 
     @TestFactory
     Stream<DynamicTest> eachCommandDoesWhatItsGuideShows() throws IOException {
-        String only = System.getProperty("anachron.only", ".*\\.md").replace(',', '|');
-        List<String> pages = tree(GUIDES).stream()
+        List<String> pages = Rotation.of(tree(GUIDES).stream()
                 .map(page -> GUIDES.relativize(page).toString())
-                .filter(page -> page.matches(only))
-                .toList();
+                .filter(page -> page.endsWith(".md"))
+                .toList());
         assertThat(pages).isNotEmpty();
         CommandProcess anachron = new CommandProcess(folder);
         return pages.stream()

@@ -16,10 +16,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The code of the guide "Test your own system" does what the guide says. */
+@Tag("slow")
 class OwnSystemGuideTest {
     private static final Pattern SOURCE = Pattern.compile("(?s)```java\n(.*?class (\\w+).*?)```");
 

@@ -14,9 +14,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterProperty;
 
 /** A fixed thousand scenarios, in which no judge may find a defect. {@link LongSearchTest} tries more. */
+@Tag("slow")
 class GeneratedScenariosTest {
     private static final Path SHRUNK = Path.of("target", "generated", "failure.yaml");
 

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An addition to the language that the generator cannot draw fails here. */
+@Tag("long-3")
 class GeneratorCoverageTest {
     private static final int SCENARIOS_AT_MOST = 20_000;
 

@@ -10,10 +10,12 @@ import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The input has no end, so only a limit can stop a reader. */
+@Tag("slow")
 class LimitsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """

@@ -26,9 +26,12 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.LongRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any text gives a history or messages with their places, and what we write reads back equal. */
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
 class ReadersTest {
     private static final String SEED = "20261226";
 

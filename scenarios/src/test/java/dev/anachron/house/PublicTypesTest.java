@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Danachron.golden=rewrite} adds the new ones to the file, and takes out those that are gone: only when a
  * major version breaks with them.
  */
+@Tag("slow")
 class PublicTypesTest {
     private static final Path KEPT = Path.of("src/test/resources/golden/public-types.txt");
 

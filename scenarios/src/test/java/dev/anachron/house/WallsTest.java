@@ -23,11 +23,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who may see whom: the floors that ARCHITECTURE.md shows. */
+@Tag("slow")
 class WallsTest {
     private static final String[] SIM_CORE = packages(
             "base guest spi protocol network storage history trace client workload fault check scenario"
@@ -82,6 +84,15 @@ class WallsTest {
 
     @ParameterizedTest(name = "{0} sees only: {1}")
     @CsvSource({
+        "codec,     codec",
+        "store,     store",
+        "report,    sweep",
+        "sweep,     report",
+        "player,    codec report picture",
+        "picture,   codec report player",
+        "page,      codec report sweep picture player",
+        "result,    codec report sweep picture player page",
+        "export,    codec result",
         "text,      text",
         "rewrite,   rewrite",
         "wasm,      wasm",
@@ -97,12 +108,13 @@ class WallsTest {
         "browser,   text load run teach",
         "cli,       text program rewrite load histories library plugin run search teach",
     })
-    void aFloorOfScenariosSeesOnlyWhatIsBelow(String floor, String seen) {
+    void aFloorOfReportsOrScenariosSeesOnlyWhatIsBelow(String floor, String seen) {
+        String[] module = List.of(REPORTS).contains(packages(floor)[0]) ? REPORTS : SCENARIOS;
         noClasses()
                 .that()
                 .resideInAnyPackage(packages(floor))
                 .should()
-                .dependOnClassesThat(resideInAnyPackage(SCENARIOS)
+                .dependOnClassesThat(resideInAnyPackage(module)
                         .and(not(resideInAnyPackage(packages(floor + " " + seen)))))
                 .check(HOUSE);
     }

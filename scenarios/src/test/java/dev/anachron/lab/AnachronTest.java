@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests as users write them, of a protocol with a mistake that a setting takes out or puts in. */
+@Tag("slow")
 class AnachronTest {
     private static Trial pair(String earlyAck) {
         return Anachron.cluster(new Pair(), 2)

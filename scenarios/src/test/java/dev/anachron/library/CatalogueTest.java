@@ -11,12 +11,14 @@ import dev.anachron.load.Source;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Variant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every scenario that comes with the program can be used, as a whole and in parts. */
+@Tag("slow")
 class CatalogueTest {
     private static final Library LIBRARY = new Library();
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * does not show the text. After changing a set-up, read the text again and run this with {@code
  * -Danachron.golden=rewrite}.
  */
+@Tag("slow")
 class WrittenForTest {
     @Test
     void theTextOfEachScenarioIsTiedToItsSetUps() throws Exception {

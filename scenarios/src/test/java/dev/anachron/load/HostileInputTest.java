@@ -12,9 +12,12 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Whatever the text is: a scenario, or problems that each have a place and a sentence. */
+@Tag("long")
+@net.jqwik.api.Tag("long")
 class HostileInputTest {
     private static final String GOOD = Fakes.contract();
 

@@ -33,9 +33,12 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A nemesis draws from the seed what a person could have written. */
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
 class NemesisTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
     private static final Span SHORT = new Span(SimTime.MILLI, SimTime.millis(100));

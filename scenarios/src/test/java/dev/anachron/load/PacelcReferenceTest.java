@@ -16,12 +16,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * {@code docs/reference/pacelc.md} is measured in the scenario {@code pacelc-card}.
  * {@code -Danachron.golden=rewrite} rewrites it.
  */
+@Tag("slow")
 class PacelcReferenceTest {
 
     /** When the clients at c are cut off, and a message from another site takes this long at least. */

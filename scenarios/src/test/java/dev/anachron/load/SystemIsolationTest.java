@@ -15,11 +15,13 @@ import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.text.Place;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each isolation level of a system, by the system's own name, keeps what its documentation promises and no more. */
+@Tag("slow")
 class SystemIsolationTest {
     private static final String YAML = """
             name: by-name

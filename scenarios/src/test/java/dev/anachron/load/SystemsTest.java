@@ -20,12 +20,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every system, with each of its levels and of its own settings, runs and serves its clients. */
+@Tag("slow")
 class SystemsTest {
     private static final List<String> SYSTEMS = SystemProfile.NAMES;
     private static final Place HERE = Place.option("here");

@@ -18,11 +18,13 @@ import dev.anachron.spi.Response;
 import dev.anachron.spi.SessionMessage;
 import dev.anachron.spi.Timer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A scenario that names a timer which is not in a protocol's list is refused, so the list has to be whole. */
+@Tag("long")
 class TimerTypesTest {
     private static final String SMALL = """
             name: t

@@ -23,10 +23,12 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** No code reads a sentence: with other labels, verdicts, numbers and the shapes in pictures stay the same. */
+@Tag("slow")
 class RewordingTest {
     private static final Pattern TEXT = Pattern.compile(
             "<(text|title|desc)[ >].*?</\\1>| aria-label=\"[^\"]*\"", Pattern.DOTALL);

@@ -16,11 +16,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each row of a table is a piece of a library, and what it gives when it runs rewritten in a node. */
+@Tag("slow")
 class RewritingTest {
     private static final String LIBRARY = """
             import java.net.*; import java.nio.channels.*; import java.time.*; import java.util.*; import java.util.concurrent.*;

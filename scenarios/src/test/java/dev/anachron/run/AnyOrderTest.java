@@ -15,6 +15,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.scenario.Scenario.Variant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that a store gave its values, the verdict is the same. {@code -Danachron.seeds=50} tries more
  * seeds.
  */
+@Tag("slow")
 class AnyOrderTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 4);
     private static final List<String> MODELS =

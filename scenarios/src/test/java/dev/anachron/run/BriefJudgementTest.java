@@ -16,11 +16,13 @@ import dev.anachron.trace.TraceStore;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sweep keeps less of a run than a report, and judges in short: what comes out is the same. */
+@Tag("slow")
 class BriefJudgementTest {
     @ParameterizedTest
     @ValueSource(

@@ -15,11 +15,13 @@ import dev.anachron.report.Judged;
 import dev.anachron.scenario.Scenario.Variant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A database with transactions keeps the isolation level that it is set to, and the next stronger one breaks. */
+@Tag("long-4")
 class IsolationTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 3);
     private static final List<String> WORKLOADS = List.of(

@@ -26,6 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * says so. What implies the promise is broken with it; whatever else clients are promised holds, and was put to the
  * test. {@code -Danachron.seeds=50} asks so many seeds beside the scenario's own.
  */
+@Tag("slow")
 class LiarsTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 2);
     private static final Path MODELS = Path.of("../docs/reference/models.md");

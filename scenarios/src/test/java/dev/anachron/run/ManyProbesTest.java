@@ -17,6 +17,7 @@ import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.trace.Visibility;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * each expectation follows from their number; all seeds together have more than one run of the scenario, and
  * there the bands are the scenario's own. {@code -Danachron.seeds=200} tries so many.
  */
+@Tag("long")
 class ManyProbesTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 2);
     private static final long PROBES = 4_000;

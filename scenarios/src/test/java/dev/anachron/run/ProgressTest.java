@@ -9,9 +9,11 @@ import dev.anachron.load.ScenarioLoader;
 import dev.anachron.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A long run says how far it is. */
+@Tag("slow")
 class ProgressTest {
     @Test
     void theTimeThatARunHasReachedIsTold() throws Exception {

@@ -9,10 +9,12 @@ import dev.anachron.load.Source;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Sides;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A partition has sides only where it leaves no link between them. */
+@Tag("slow")
 class SidesTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', nullValues = "-", textBlock = """

@@ -2,6 +2,7 @@ package dev.anachron.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.Rotation;
 import dev.anachron.library.Library;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
@@ -15,12 +16,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** It does not show in a result whether the events were kept in memory or in a file. */
+@Tag("long")
 class SpilledRunTest {
     private static final int ALL = Integer.MAX_VALUE;
     private static final int SOME = 1_000;
@@ -36,10 +39,10 @@ class SpilledRunTest {
             List.of("client-driven", "pbs", "pbs-replicas", "raft-election-timeouts");
 
     static List<String> scenarios() {
-        return new Library()
+        return Rotation.of(new Library()
                 .names().stream()
                         .filter(name -> !MORE_OF_THE_SAME.contains(name))
-                        .toList();
+                        .toList());
     }
 
     @ParameterizedTest
@@ -60,6 +63,7 @@ class SpilledRunTest {
     }
 
     /** Each kind of store, and one with many events. */
+    @Tag("long-8")
     @ParameterizedTest
     @CsvSource({
         "async-failover, async",

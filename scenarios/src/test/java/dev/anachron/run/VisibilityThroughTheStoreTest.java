@@ -22,12 +22,14 @@ import dev.anachron.trace.Visibility.Trial;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenario {@code pbs}: the store on its network against the model by itself, and against closed forms. */
+@Tag("long-6")
 class VisibilityThroughTheStoreTest {
     private static final int MODELLED = 200_000;
     private static final long PROBED = 8_000;

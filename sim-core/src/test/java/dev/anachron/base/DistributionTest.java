@@ -17,11 +17,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each distribution against its closed-form moments and its distribution function. */
+@Tag("slow")
 class DistributionTest {
     private static final int SAMPLES = 200_000;
     private static final double ERRORS = 4; // standard errors: one in 16,000 is farther off

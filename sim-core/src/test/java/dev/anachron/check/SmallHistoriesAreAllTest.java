@@ -18,10 +18,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@link SmallHistories} leaves nothing out but second reads of what nobody wrote, and shows nothing twice. */
+@Tag("slow")
 class SmallHistoriesAreAllTest {
     private static final int MOMENTS = 12;
     private static final String NOBODY = "nobody's";

@@ -13,6 +13,7 @@ import dev.anachron.spi.Message;
 import dev.anachron.testing.Setups;
 import dev.anachron.testing.Ticking;
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * message, which here is always the same one. Two runs are compared of which one is longer, so that
  * what a run needs to begin does not count.
  */
+@Tag("slow")
 class AllocationTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     /** An object takes 16 bytes at the least; this is room for a table that grows once more. */

@@ -17,9 +17,11 @@ import dev.anachron.testing.Ticking.Handler;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a protocol or a scenario must not ask for ends with node, time and event. */
+@Tag("long")
 class MisbehaviourTest {
     private static final Handler NOTHING = (self, out) -> {};
     private static final NodeId N1 = new NodeId("n1");

@@ -26,11 +26,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import net.jqwik.api.Example;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two Raft groups side by side: s1 (n1 n2 n3) and s2 (n4 n5 n6). */
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
 class ShardedRunTest {
     private static Setups groups(int nodes, int shards) {
         return asked(Setups.raft(nodes).shards(shards));

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Why clients waited, and why they got wrong answers, in random runs: word for word, as people read it. After a change on
  * purpose, {@code -Danachron.golden=rewrite} writes the texts anew.
  */
+@Tag("slow")
 class OutageTranscriptsTest {
     private static final List<String> SUBJECTS = List.of(
             "termination", "availability", "elections", "latency.read.max", "latency.write.max");

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * says in which line of which class, and names what to use instead. The build asks the same list
  * about sim-core itself.
  */
+@Tag("long-3")
 class DeterminismGuardTest {
     private static final Path LIST = Path.of("src", "build", "forbidden.txt");
     private static final String OFFENDER = """

@@ -17,8 +17,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TimeZone;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PngTest {
     /** Small ones: of every mark and word in them there is one in a large one, at the same place. */
     @Test

@@ -1,5 +1,7 @@
 package dev.anachron.browser;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.library.Library;
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * compares the whole catalogue in a browser.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long-5")
 class CompiledTest {
     private final Context context = Context.newBuilder("js")
             .option("engine.WarnInterpreterOnly", "false")

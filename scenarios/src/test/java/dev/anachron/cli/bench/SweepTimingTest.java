@@ -3,9 +3,11 @@ package dev.anachron.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.cli.bench.SweepTiming.Scaling;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** It times a sweep; how fast that is, no test can say. */
+@Tag("slow")
 class SweepTimingTest {
     @Test
     void oneThreadAndTwoTakeTurns() throws Exception {

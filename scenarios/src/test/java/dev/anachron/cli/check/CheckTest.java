@@ -7,6 +7,7 @@ import dev.anachron.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code check} says of histories that are only made for it; the transcripts have the usual ones. */
+@Tag("slow")
 class CheckTest {
     private static final String STALE = """
             {:process 0, :type :invoke, :f :write, :value 1}

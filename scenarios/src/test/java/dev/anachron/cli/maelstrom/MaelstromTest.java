@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Maelstrom's command line, with a right and a wrong node for each workload. */
+@Tag("long-8")
 class MaelstromTest {
     private static final Path NODES = Path.of("src/test/resources/dev/anachron/program");
     private static final String NODE = NODES.resolve("challenges.py").toString();

@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A result that was kept as a test, and what changed since; {@code golden/commands/test.txt} has the rest. */
+@Tag("slow")
 class KeptTestTest {
     @TempDir
     private Path folder;

@@ -9,6 +9,7 @@ import dev.anachron.cli.terminal.Terminal;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * {@code verify} finds what hangs on the order of a hash table, and shows where it begins. In the
  * table, {@code #} is a hash and {@code %} a number that differs each time; a slash ends a line.
  */
+@Tag("slow")
 class VerifyTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -16,12 +16,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code anachron sweep} and {@code anachron merge}. */
+@Tag("long")
 class SweepTest {
     /** Two seconds of three nodes whose leader is cut off; with local reads, some are old. */
     private static final String SCENARIO = """

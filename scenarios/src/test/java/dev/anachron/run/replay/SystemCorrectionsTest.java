@@ -6,10 +6,12 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.scenario.Setup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code replay} names a correction only for the clusters that it changes. */
+@Tag("slow")
 class SystemCorrectionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

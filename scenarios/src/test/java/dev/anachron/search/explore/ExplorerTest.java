@@ -22,11 +22,13 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Everything that can happen is tried, and what is left out makes no difference. */
+@Tag("long")
 class ExplorerTest {
     private static final int ANY = Integer.MAX_VALUE;
 

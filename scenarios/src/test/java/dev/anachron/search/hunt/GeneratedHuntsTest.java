@@ -9,10 +9,12 @@ import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Scenario;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A hunt takes any scenario, and each finding repeats from its text. {@code -Danachron.hunts=500} tries more of them. */
+@Tag("slow")
 class GeneratedHuntsTest {
 
     static IntStream numbers() {

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Results come in the order of their tasks, whatever becomes of the threads. */
 @Timeout(60)
+@Tag("slow")
 class InOrderTest {
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 

@@ -17,6 +17,7 @@ import dev.anachron.scenario.Setup;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The exercises of the course: each can be solved, and is not solved from the start. */
+@Tag("slow")
 class ExercisesTest {
     private static final Library LIBRARY = new Library();
 

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * run. {@link LessonClaims} judges the answer. Any other text may appear only with the very run
  * that its author saw, which the hash of the trace shows.
  */
+@Tag("long")
 class LessonSentencesTest {
     private static final int SEEDS = 20;
 

@@ -26,9 +26,11 @@ import java.util.List;
 import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 /** Random histories: no verdict contradicts another one, nor, where it is certain, the definitions. */
+@Tag("long")
 class ClosureTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");
     private static final List<Checker> ALONE =

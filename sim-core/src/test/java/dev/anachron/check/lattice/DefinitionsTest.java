@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * out are values written twice, reads of what nobody wrote and sessions that go on after a write of
  * unknown outcome.
  */
+@Tag("long-4")
 class DefinitionsTest {
     private static final String KEYS = "xy";
     private static final Trace NO_TRACE = new Trace(List.of(), "");
@@ -156,7 +157,7 @@ class DefinitionsTest {
      * models that do not depend on who saw whom; registers by the others, too. Never the opposite of the
      * definition, and undecided no more often than that.
      */
-    @Tag("long")
+    @Tag("not-for-mutants")
     @ParameterizedTest(name = "sessions of {0} on {1}, unknown: {2}, undecided: {3}")
     @CsvSource({
         "2+1,   d,  true,  17",

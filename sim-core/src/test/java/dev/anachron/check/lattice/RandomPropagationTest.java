@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The session guarantees against their definitions, on histories that are too long
  * to try them all. {@code -Danachron.histories=20000} tries more.
  */
+@Tag("long")
 class RandomPropagationTest {
     private static final int HISTORIES = Integer.getInteger("anachron.histories", 250);
     private static final String KEYS = "xyz";

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AfterContainer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Stores without a leader in which the greatest number wins, while the clocks that give the numbers
  * are wrong.
  */
+@Tag("long")
+@net.jqwik.api.Tag("long")
 class WrongClocksTest {
     /** Any order of changes may explain them. */
     private static final List<String> ANY_ORDER =

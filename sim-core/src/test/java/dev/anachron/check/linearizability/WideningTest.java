@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Registers with five values and compare-and-set, by more and more clients that call without a pause. */
+@Tag("slow")
 class WideningTest {
     private static final Budget BUDGET = Budget.DEFAULT;
     private static final List<Value> START = List.of(new SingleCopy().initial());

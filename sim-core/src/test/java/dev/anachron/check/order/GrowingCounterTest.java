@@ -18,9 +18,11 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is concluded from the sums of small counters, against a search that tries every order. */
+@Tag("slow")
 class GrowingCounterTest {
     private static final int HISTORIES = 2_000;
     private static final List<Function<Dependencies, List<Serialization>>> MODELS = List.of(

@@ -18,9 +18,11 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is concluded about small shopping carts, against a search that tries every order. */
+@Tag("slow")
 class UniqueItemsTest {
     private static final int HISTORIES = 3_000;
     private static final List<Function<Dependencies, List<Serialization>>> MODELS = List.of(

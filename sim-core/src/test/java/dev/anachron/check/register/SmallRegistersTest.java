@@ -15,6 +15,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.trace.Trace;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Regular and safe registers against Lamport's definitions, on every small history. More operations
  * than by default are tried with {@code -Danachron.small=6}.
  */
+@Tag("slow")
 class SmallRegistersTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");
     private static final int OPERATIONS = Integer.getInteger("anachron.small", 5);

@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On registers with dozens of transactions, the levels without a search agree with their axioms, written as matrices. */
+@Tag("slow")
 class CommitOrderTest {
     private static final int SESSIONS = 4;
     private static final int KEYS = 12;

@@ -7,11 +7,13 @@ import dev.anachron.check.Verdict.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A store that works passes, and one transaction that goes wrong among many is found. */
+@Tag("long-2")
 class HealthyStoreTest {
     @ParameterizedTest(name = "lists={0}, {1} keys, {2} clients")
     @CsvSource({"true, 5, 3", "true, 20, 10", "false, 5, 3", "false, 20, 10", "false, 20, 60"})

@@ -14,11 +14,13 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A proof contains every transaction that it needs; {@code -Danachron.transactions=N} tries more histories. */
+@Tag("slow")
 class ProofsTest {
     private static final int HISTORIES = Integer.getInteger("anachron.transactions", 400);
     private static final List<String> LEVELS =

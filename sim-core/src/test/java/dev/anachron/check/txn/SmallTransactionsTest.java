@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On small random histories the judge agrees with the definitions; {@code -Danachron.transactions=N} tries more. */
+@Tag("long")
 class SmallTransactionsTest {
     private static final int HISTORIES = Integer.getInteger("anachron.transactions", 2_500);
     private static final List<String> LEVELS = Isolation.MAP.levels().stream()

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Where reads do not show in which order writes came, a level holds if it does in one of all orders. */
+@Tag("slow")
 class UnknownOrdersTest {
     private static final List<String> LEVELS =
             Isolation.MAP.levels().stream().map(Level::name).toList();

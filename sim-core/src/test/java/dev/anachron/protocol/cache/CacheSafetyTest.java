@@ -19,6 +19,7 @@ import dev.anachron.testing.Setups;
 import dev.anachron.workload.register.RegisterWorkload;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * the time that a message takes is added: with one among 1,000 seeds and two layers it was 61 ms. With
  * {@code -Danachron.seeds=1000} over as many seeds.
  */
+@Tag("long")
 class CacheSafetyTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 40);
     private static final long TTL_MILLIS = 300;

@@ -11,6 +11,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.testing.Setups;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Theorem 1 of the paper: OM(m) keeps loyal generals together if there are more than 3m of them and at
  * most m traitors. Each seed is another way to lie. With {@code -Danachron.seeds=1000} over as many.
  */
+@Tag("long")
 class GeneralsSafetyTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 40);
 

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Three replicas change counters, sets, registers and a text under random partitions, crashes, pauses and loss. With
  * {@code -Danachron.seeds=1000} over as many seeds.
  */
+@Tag("long")
 class GossipSafetyTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 30);
     private static final List<String> OBJECTS = List.of("likes", "cart", "x", "text");

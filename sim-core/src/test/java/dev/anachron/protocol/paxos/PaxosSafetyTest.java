@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import net.jqwik.api.Example;
+import net.jqwik.api.Tag;
 
 /**
  * Paxos under random partitions, crashes, restarts, pauses, loss and duplicates: what is chosen stays chosen,
  * and once the faults are over everybody decides.
  */
+@Tag("long")
 class PaxosSafetyTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 100);
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import net.jqwik.api.Example;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * PBFT with four replicas under random partitions, crashes, restarts, pauses and loss, and with a traitor among them:
  * no two replicas decide differently, and a second after the last fault all requests are decided.
  */
+@Tag("long")
+@net.jqwik.api.Tag("long")
 class PbftSafetyTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 60);
 

@@ -23,8 +23,10 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
+import net.jqwik.api.Tag;
 
 /** A primary-backup store under random partitions, crashes, pauses and loss, over a hundred seeds. */
+@Tag("long")
 class PrimaryBackupSafetyTest {
     private static final List<String> SAFETY = List.of(
             "election-safety",

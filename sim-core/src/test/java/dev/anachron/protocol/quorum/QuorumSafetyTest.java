@@ -25,8 +25,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import net.jqwik.api.Example;
+import net.jqwik.api.Tag;
 
 /** A store without a leader under random partitions, crashes, pauses and loss, over a hundred seeds. */
+@Tag("long")
 class QuorumSafetyTest {
     private static final List<String> PROMISES =
             List.of("linearizable", "monotonic-reads", "read-your-writes", "durability");

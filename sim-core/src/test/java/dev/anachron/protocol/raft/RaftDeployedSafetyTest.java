@@ -16,10 +16,12 @@ import dev.anachron.fault.membership.Membership;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.Setups;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Raft as it is deployed, under random faults: every promise holds. */
+@Tag("long")
 class RaftDeployedSafetyTest {
     private static final int SEEDS = 40;
 

@@ -27,11 +27,13 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import net.jqwik.api.Example;
+import net.jqwik.api.Tag;
 
 /**
  * What Raft gained since the paper's Figure 2, all of it at once, under random faults: every promise
  * holds, and each rule that a switch breaks is missed.
  */
+@Tag("long-6")
 class RaftExtensionsSafetyTest {
     private static final List<String> PROMISES = List.of(
             "election-safety",

@@ -21,9 +21,11 @@ import java.util.TreeSet;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 
 /** Raft on a network that does all that a network may do to messages short of lying about them. */
+@Tag("slow")
 class RaftNetworkFaultsTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
     private static final List<String> PROMISES = List.of(

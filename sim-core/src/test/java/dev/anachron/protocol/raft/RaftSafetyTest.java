@@ -20,12 +20,14 @@ import java.util.function.LongFunction;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 
 /**
  * Raft under random partitions, crashes, pauses and loss. The paper's five safety properties (Figure
  * 3) are checked at every event; what clients saw must be linearizable where the reads are safe.
  */
+@Tag("long-6")
 class RaftSafetyTest {
     private static final List<String> SAFETY = List.of(
             "election-safety",

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Sessions, their nodes and their watches, and the recipes that rely on them, in all kinds of trouble; with
  * {@code -Danachron.seeds=1000} over as many seeds.
  */
+@Tag("long-7")
 class SessionsTest {
     private static final long SEEDS = Long.getLong("anachron.seeds", 60);
 

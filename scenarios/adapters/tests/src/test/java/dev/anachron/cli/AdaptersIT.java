@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -72,6 +73,7 @@ class AdaptersIT {
         assertThat(ran.exitCode()).as(ran.output()).isEqualTo(row.exitCode());
     }
 
+    @Tag("long-8")
     @ParameterizedTest
     @MethodSource("firstRows")
     void otherProcessesComputeTheSameRun(Row row) {
