@@ -159,11 +159,11 @@ public record Reply(String word, List<Part> parts, String more) {
      * something good. One run in which something happens answers only the question whether it can happen.
      */
     private static String word(Report report, VariantHeadline written) {
-        boolean can = report.scenario().question().toLowerCase(Locale.ROOT).startsWith("can ");
+        
         Judged first = report.variants().get(0);
         boolean demonstrates = first.variant().expectations().stream()
                 .anyMatch(one -> one.demand() instanceof Expectation.Violated);
-        if (!can || !demonstrates || !saysYes(report.scenario().told().answer())) {
+        if (!demonstrates || !report.scenario().claimsPossibility()) {
             return "";
         }
         return switch (written.style()) {
@@ -176,9 +176,4 @@ public record Reply(String word, List<Part> parts, String more) {
         };
     }
 
-    private static boolean saysYes(List<Sentence> answer) {
-        return !answer.isEmpty()
-                && answer.get(0).parts().get(0) instanceof Sentence.Words words
-                && words.text().startsWith("Yes.");
-    }
 }

@@ -46,4 +46,9 @@ public record ReadHistory(
         return new ReadHistory(
                 file, format, type, versioned, remark, history, lines, null, order, notes, faults);
     }
+
+    /** The same file with another form of its history. */
+    public ReadHistory with(History other) {
+        return new ReadHistory(file, format, type, versioned, remark, other, lines, kept, order, notes, faults);
+    }
 }

@@ -19,10 +19,16 @@ import java.util.stream.Stream;
  *
  * @param operations in the order of {@link Operation#id}
  * @param circumstances other properties of the run that checkers need
+ * @param words how proofs name the operations
  */
-public record History(List<Operation> operations, Circumstances circumstances) {
+public record History(List<Operation> operations, Circumstances circumstances, OperationWords words) {
     public History {
         operations = Series.copyOf(operations);
+    }
+
+    /** A history in the usual words. */
+    public History(List<Operation> operations, Circumstances circumstances) {
+        this(operations, circumstances, OperationWords.USUAL);
     }
 
     /** A history without other information about its run. */
@@ -50,7 +56,7 @@ public record History(List<Operation> operations, Circumstances circumstances) {
 
     /** Other operations of the same run. */
     public History with(List<Operation> others) {
-        return new History(others, circumstances);
+        return new History(others, circumstances, words);
     }
 
     public long count(Outcome outcome) {

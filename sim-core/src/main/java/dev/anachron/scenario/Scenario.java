@@ -1,5 +1,7 @@
 package dev.anachron.scenario;
 
+import java.util.Locale;
+
 import java.util.List;
 
 /**
@@ -36,6 +38,17 @@ public record Scenario(
             long seed,
             List<Variant> variants) {
         this(name, question, story, tags, seed, variants, Told.NOTHING);
+    }
+
+    /**
+     * Whether the author claims that something can happen, which a single run can prove. The format has no key for this: the
+     * question begins with {@code Can}, and the answer with {@code Yes.}
+     */
+    public boolean claimsPossibility() {
+        return question.toLowerCase(Locale.ROOT).startsWith("can ")
+                && !told.answer().isEmpty()
+                && told.answer().get(0).parts().get(0) instanceof Sentence.Words words
+                && words.text().startsWith("Yes.");
     }
 
     /**

@@ -162,11 +162,11 @@ public final class CheckCommand implements Callable<Integer> {
         if (transactions != null) {
             return judged(transactions, terminal);
         }
-        ReadHistory read = HistoryFile.read(content, as);
+        ReadHistory read = FileWords.appliedTo(HistoryFile.read(content, as));
         levels.forEach(this::ofSingleOperations);
-        FileWords words = new FileWords(read);
+        
         List<Finding> findings = HistoryJudgement.of(read, levels, budget).stream()
-                .map(words::said)
+                .map(new Hints(read)::addedTo)
                 .toList();
         List<Finding> deciding = HistoryJudgement.deciding(findings, levels);
         if (json) {
@@ -183,7 +183,7 @@ public final class CheckCommand implements Callable<Integer> {
             new VerdictText(terminal, read).print(notes(read.notes()), findings, deciding);
         }
         if (out != null) {
-            report(FileReport.of(read, notes(read.notes()), words::said), findings, deciding, out);
+            report(FileReport.of(read, notes(read.notes()), new FileWords(read.type())::label), findings, deciding, out);
         }
         return code(deciding);
     }

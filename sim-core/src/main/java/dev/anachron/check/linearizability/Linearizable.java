@@ -1,5 +1,11 @@
 package dev.anachron.check.linearizability;
 
+import dev.anachron.base.Counts;
+
+import dev.anachron.check.TimedEvidence;
+
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Checker;
@@ -84,10 +90,9 @@ public final class Linearizable implements Checker {
             if (operations == null || UniqueQueue.fits(operations)) {
                 continue;
             }
-            Wording overtaking = UniqueQueue.overtaking(operations);
+            Wording overtaking = UniqueQueue.overtaking(operations, history.words());
             if (overtaking != null) {
-                return invalid(
-                        new Wording(overtaking.sentence(), told(history, overtaking.operations())));
+                return invalid(history, new Wording(overtaking.sentence(), told(history, overtaking.operations())));
             }
             GrowingCollection collection = operations.size() < GrowingCollection.LARGE
                     ? null
@@ -105,7 +110,7 @@ public final class Linearizable implements Checker {
             }
             Wording seen = found.legal() ? null : byLastRead(history, operations);
             if (seen != null) {
-                return invalid(seen);
+                return invalid(history, seen);
             }
             if (!found.legal() && unknown == null) {
                 unknown = undecided(register.key(), found);
@@ -176,7 +181,7 @@ public final class Linearizable implements Checker {
                 .orElse(null);
         return last == null
                 ? null
-                : Wording.simple(List.of(history.operation(last.id())), told(history, operations));
+                : Wording.simple(List.of(history.operation(last.id())), told(history, operations), history.words());
     }
 
     /** The operations with their times in the history. */
@@ -192,7 +197,7 @@ public final class Linearizable implements Checker {
      */
     private static Verdict invalid(
             History history, List<Operation> operations, Schedule schedule, Found found) {
-        return invalid(wording(told(history, operations), schedule, found));
+        return invalid(history, wording(told(history, operations), schedule, found, history.words()));
     }
 
     /** The verdict on a breach in a large collection, in the terms of the items that matter. */
@@ -203,27 +208,27 @@ public final class Linearizable implements Checker {
             Operation whole = history.operation(one.id());
             told.add(one.at(whole.invokedNanos(), whole.returnedNanos()));
         }
-        Wording wording = wording(told, schedule, found);
+        Wording wording = wording(told, schedule, found, history.words());
         List<String> items = collection.conflictingItems().stream()
                 .map(Value::text)
                 .distinct()
                 .toList();
-        return invalid(new Wording(
+        return invalid(history, new Wording(
                 wording.sentence() + " Reads are shown with only the items that matter: "
                         + String.join(" and ", items) + ".",
                 wording.operations()));
     }
 
-    private static Wording wording(List<Operation> told, Schedule schedule, Found found) {
+    private static Wording wording(List<Operation> told, Schedule schedule, Found found, OperationWords words) {
         Wording simple = Wording.simple(
-                told.stream().filter(one -> one.id() == found.stuck()).toList(), told);
-        return simple != null ? simple : Wording.of(core(schedule, found, told), told);
+                told.stream().filter(one -> one.id() == found.stuck()).toList(), told, words);
+        return simple != null ? simple : Wording.of(core(schedule, found, told), told, words);
     }
 
-    private static Verdict invalid(Wording wording) {
+    private static Verdict invalid(History history, Wording wording) {
         return Verdict.invalid(
                 wording.sentence(),
-                wording.operations().stream().map(Linearizable::evidence).toList());
+                wording.operations().stream().map(one -> TimedEvidence.of(one, history.words())).toList());
     }
 
     private static List<Operation> core(Schedule schedule, Found found, List<Operation> told) {
@@ -232,19 +237,7 @@ public final class Linearizable implements Checker {
         return told.stream().filter(operation -> core.get(operation.id())).toList();
     }
 
-    /** Evidence for one operation: a read at its invocation, a change at its return. */
-    private static Evidence evidence(Operation operation) {
-        boolean done = operation.ok() && !operation.isRead();
-        return new Evidence(
-                operation.id(),
-                done ? operation.returnedNanos() : operation.invokedNanos(),
-                operation.text() + span(operation));
-    }
 
-    private static String span(Operation operation) {
-        return ", from " + SimTime.moment(operation.invokedNanos(), operation.returnedNanos())
-                + " to " + SimTime.moment(operation.returnedNanos(), operation.invokedNanos());
-    }
 
     private static Verdict undecided(String key, Found found) {
         return Verdict.unknown("Undecided for " + key + ": the search had used up its "
@@ -254,9 +247,7 @@ public final class Linearizable implements Checker {
 
     private static String fits(History history, int objects, long explored) {
         return "Every operation fits an order of single steps ("
-                + history.operations().size()
-                + (history.operations().size() == 1 ? " operation" : " operations")
-                + " on " + objects + (objects == 1 ? " object" : " objects")
+                + Counts.of(history.operations().size(), "operation") + " on " + Counts.of(objects, "object")
                 + (explored == 0 ? "" : ", " + explored + " configurations looked at") + ").";
     }
 }

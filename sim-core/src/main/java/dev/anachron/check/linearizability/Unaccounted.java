@@ -1,5 +1,7 @@
 package dev.anachron.check.linearizability;
 
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
@@ -23,11 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Unaccounted {
     private final Aspect aspect;
+private final OperationWords words;
     private final List<Operation> all;
     private final List<Operation> latestFirst;
 
-    private Unaccounted(Aspect aspect, List<Operation> all) {
-        this.aspect = aspect;
+    private Unaccounted(Aspect aspect, List<Operation> all, OperationWords words) {
+this.aspect = aspect;
+this.words = words;
         this.all = all;
         this.latestFirst = all.stream()
                 .filter(Operation::ok)
@@ -47,11 +51,11 @@ final class Unaccounted {
     }
 
     /** A change without a cause that one of these operations saw; null if there is none. */
-    static @Nullable Wording of(List<Operation> seers, List<Operation> operations) {
+    static @Nullable Wording of(List<Operation> seers, List<Operation> operations, OperationWords words) {
         List<Operation> all =
                 operations.stream().filter(o -> o.outcome() != Outcome.FAIL).toList();
         if (WholeValue.of(all)) {
-            return new Unaccounted(new WholeValue(), all).seenBy(seers);
+            return new Unaccounted(new WholeValue(words), all, words).seenBy(seers);
         }
         // Only reads and its own changes matter to an item, which keeps a large set from taking
         // quadratic time.
@@ -61,7 +65,7 @@ final class Unaccounted {
             List<Operation> relevant = Stream.concat(reads.stream(), item.getValue().stream())
                     .sorted(Comparator.comparingInt(Operation::id))
                     .toList();
-            Wording wording = new Unaccounted(item.getKey(), relevant).seenBy(seers);
+            Wording wording = new Unaccounted(item.getKey(), relevant, words).seenBy(seers);
             if (wording != null) {
                 return wording;
             }
@@ -190,9 +194,9 @@ final class Unaccounted {
                 + SimTime.moment(earlier.returnedNanos());
     }
 
-    private static String texts(Set<Operation> operations) {
+    private String texts(Set<Operation> operations) {
         return operations.stream()
-                .map(o -> o.client() + "'s " + o.command().text())
+                .map(o -> o.client() + "'s " + words.command(o))
                 .collect(Collectors.joining(", "));
     }
 }

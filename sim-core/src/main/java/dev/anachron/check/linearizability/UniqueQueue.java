@@ -1,5 +1,7 @@
 package dev.anachron.check.linearizability;
 
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -59,7 +61,7 @@ final class UniqueQueue {
     static boolean fits(List<Operation> operations) {
         UniqueQueue queue = new UniqueQueue();
         return queue.read(operations)
-                && queue.overtaking() == null
+                && queue.overtaking(OperationWords.USUAL) == null
                 && queue.emptyWhereNothingWasFound();
     }
 
@@ -67,9 +69,9 @@ final class UniqueQueue {
      * An item that overtook another one, as a sentence; null if there is none, or if the queue is
      * of another kind.
      */
-    static @Nullable Wording overtaking(List<Operation> operations) {
+    static @Nullable Wording overtaking(List<Operation> operations, OperationWords words) {
         UniqueQueue queue = new UniqueQueue();
-        return queue.read(operations) ? queue.overtaking() : null;
+        return queue.read(operations) ? queue.overtaking(words) : null;
     }
 
     private boolean read(List<Operation> operations) {
@@ -111,7 +113,7 @@ final class UniqueQueue {
     }
 
     /** An item that was put in before another one must not stay longer than that one. */
-    private @Nullable Wording overtaking() {
+    private @Nullable Wording overtaking(OperationWords words) {
         List<Item> earlier = sorted(Comparator.comparingLong(Item::inReturned));
         int before = 0;
         Item last = null;
@@ -121,7 +123,7 @@ final class UniqueQueue {
                 last = last == null || in.outCalled > last.outCalled ? in : last;
             }
             if (last != null && item.outReturned < last.outCalled) {
-                return overtaking(item, last);
+                return overtaking(item, last, words);
             }
         }
         return null;
@@ -131,11 +133,11 @@ final class UniqueQueue {
      * The evidence that one item overtook another. If the earlier one never came out, all removals
      * since then show it.
      */
-    private Wording overtaking(Item item, Item earlier) {
+    private Wording overtaking(Item item, Item earlier, OperationWords words) {
         Operation out = out(item);
-        String sentence = out.text() + ", but " + earlier.in.client() + "'s "
-                + earlier.in.command().text() + " had returned before " + item.in.client() + "'s "
-                + item.in.command().text() + " began, and "
+        String sentence = words.text(out) + ", but " + earlier.in.client() + "'s "
+                + words.command(earlier.in) + " had returned before " + item.in.client() + "'s "
+                + words.command(item.in) + " began, and "
                 + item(earlier).text() + " was still in the queue.";
         Stream<Operation> others = earlier.outCalled == SimTime.NEVER
                 ? all.stream()

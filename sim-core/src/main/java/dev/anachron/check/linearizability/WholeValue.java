@@ -1,5 +1,7 @@
 package dev.anachron.check.linearizability;
 
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Command.CompareAndSet;
 import dev.anachron.base.Command.PutIfAbsent;
@@ -9,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The value of a register that is read, written, deleted and set under a condition. */
-record WholeValue() implements Aspect {
+record WholeValue(OperationWords words) implements Aspect {
     /** Whether there are no other commands on the object. */
     static boolean of(List<Operation> all) {
         return all.stream()
@@ -84,7 +86,7 @@ record WholeValue() implements Aspect {
 
     @Override
     public String told(Operation operation) {
-        return operation.textWithoutClient();
+        return words.withResult(operation);
     }
 
     @Override

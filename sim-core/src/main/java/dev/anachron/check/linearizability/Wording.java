@@ -1,5 +1,7 @@
 package dev.anachron.check.linearizability;
 
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -31,18 +33,18 @@ record Wording(String sentence, List<Operation> operations) {
      * @param core operations that contradict each other, in the order of invocation
      * @param all every operation on the object, to find out who wrote what was read
      */
-    static Wording of(List<Operation> core, List<Operation> all) {
-        Wording wording = plain(all) ? ofReads(core, all) : simple(core, all);
-        return wording != null ? wording : general(core, all);
+    static Wording of(List<Operation> core, List<Operation> all, OperationWords words) {
+        Wording wording = plain(all) ? ofReads(core, all) : simple(core, all, words);
+        return wording != null ? wording : general(core, all, words);
     }
 
     /** A contradiction that one operation shows by its answer alone; null if there is none. */
-    static @Nullable Wording simple(List<Operation> seers, List<Operation> all) {
+    static @Nullable Wording simple(List<Operation> seers, List<Operation> all, OperationWords words) {
         if (plain(all)) {
             return null;
         }
         Wording wording = Sums.of(seers, all);
-        return wording != null ? wording : Unaccounted.of(seers, all);
+        return wording != null ? wording : Unaccounted.of(seers, all, words);
     }
 
     private static @Nullable Wording ofReads(List<Operation> core, List<Operation> all) {
@@ -262,7 +264,7 @@ record Wording(String sentence, List<Operation> operations) {
                 : operation.value();
     }
 
-    private static Wording general(List<Operation> core, List<Operation> all) {
+    private static Wording general(List<Operation> core, List<Operation> all, OperationWords words) {
         List<Operation> named = new ArrayList<>(core);
         long beginNanos = core.stream().mapToLong(Operation::invokedNanos).min().orElse(0);
         for (Operation operation : core) {
@@ -275,7 +277,7 @@ record Wording(String sentence, List<Operation> operations) {
         }
         List<Operation> ordered = inOrder(named.stream());
         return new Wording(
-                ordered.stream().map(Wording::brief).collect(Collectors.joining("; "))
+                ordered.stream().map(one -> brief(one, words)).collect(Collectors.joining("; "))
                         + ": no order of everything on " + core.get(0).command().key()
                         + " lets each of these take effect between its call and its return.",
                 ordered);
@@ -305,8 +307,8 @@ record Wording(String sentence, List<Operation> operations) {
         return read.text() + " at " + SimTime.moment(read.invokedNanos(), earlier.returnedNanos());
     }
 
-    private static String brief(Operation operation) {
-        return operation.text() + " ("
+    private static String brief(Operation operation, OperationWords words) {
+return words.text(operation) + " ("
                 + SimTime.moment(operation.invokedNanos(), operation.latestEffectNanos()) + " to "
                 + SimTime.moment(operation.latestEffectNanos(), operation.invokedNanos()) + ")";
     }

@@ -1,5 +1,9 @@
 package dev.anachron.check.lost;
 
+import dev.anachron.base.Counts;
+
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
@@ -39,14 +43,12 @@ final class LostItems {
                 unknown++;
             }
         }
-        return verdict(items, unknown, drained, doubtful);
+        return verdict(items, unknown, drained, doubtful, history.words());
     }
 
     private static Verdict verdict(
             Map<Value, Item> items,
-            long unknown,
-            Predicate<Operation> drained,
-            Predicate<Operation> doubtful) {
+            long unknown, Predicate<Operation> drained, Predicate<Operation> doubtful, OperationWords words) {
         List<Value> lost = new ArrayList<>();
         long again = 0;
         long certain = 0;
@@ -57,7 +59,7 @@ final class LostItems {
                 Operation out = item.out.get(0);
                 return Verdict.invalid(
                         one.getKey().text() + " came out, but had never been put in.",
-                        List.of(NothingLost.evidence(out, out.text())));
+                        List.of(NothingLost.evidence(out, words.text(out))));
             }
             long acknowledged =
                     item.in.stream().filter(in -> in.ok() && drained.test(in)).count();
@@ -70,7 +72,7 @@ final class LostItems {
         }
         String twice = again == 0
                 ? ""
-                : " " + NothingLost.counted(again, "item", "items")
+                : " " + Counts.of(again, "item")
                         + " came out once more than put in.";
         if (lost.isEmpty()) {
             return kept == 0
@@ -82,7 +84,7 @@ final class LostItems {
         Value first = lost.get(0);
         if (certain <= unknown) {
             return Verdict.unknown(NothingLost.named(lost) + " missing, but the outcome of "
-                    + NothingLost.counted(unknown, "attempt", "attempts")
+                    + Counts.of(unknown, "attempt")
                     + " to take something out is not known.");
         }
         Item item = items.get(first);
@@ -92,7 +94,7 @@ final class LostItems {
                         ? List.of()
                         : item.in.stream()
                                 .limit(1)
-                                .map(in -> NothingLost.evidence(in, in.text()))
+                                .map(in -> NothingLost.evidence(in, words.text(in)))
                                 .toList());
     }
 }

@@ -1,5 +1,8 @@
 package dev.anachron.check.order;
 
+import dev.anachron.check.TimedEvidence;
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
@@ -102,7 +105,7 @@ final class ItemPredecessors {
                             seen.operation().text() + " after " + due.getValue().text() + ": yet "
                                     + read.text() + ", without " + due.getKey().text() + ".",
                             Stream.of(due.getValue(), seen.operation(), read)
-                                    .map(Witness::evidence)
+                                    .map(one -> TimedEvidence.of(one, OperationWords.USUAL))
                                     .toList());
                 }
             }

@@ -1,5 +1,9 @@
 package dev.anachron.check.order;
 
+import dev.anachron.check.TimedEvidence;
+
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -23,6 +27,7 @@ import java.util.stream.Collectors;
 public final class Witness {
     private final Order order;
     private final Dependencies on;
+private final OperationWords words;
     private final SortedSet<Integer> named = new TreeSet<>();
     private final Deque<Integer> open = new ArrayDeque<>();
 
@@ -32,6 +37,7 @@ public final class Witness {
         this.order = order;
         this.given = given;
         this.on = order.dependencies();
+this.words = on.history().words();
     }
 
     /** The verdict on an order with a cycle. */
@@ -72,14 +78,14 @@ public final class Witness {
     public static Verdict thinAir(Dependencies on, int read) {
         Operation operation = on.operation(read);
         Value expected = Effect.expected(operation);
-        List<Evidence> evidence = new ArrayList<>(List.of(evidence(operation)));
+        List<Evidence> evidence = new ArrayList<>(List.of(evidence(on, read)));
         for (int i = 0; i < on.size() && !operation.ok(); i++) {
             if (on.saw(i, read)) {
-                evidence.add(evidence(on.operation(i)));
+                evidence.add(evidence(on, i));
             }
         }
         return Verdict.invalid(
-                operation.text() + ", but "
+                on.history().words().text(operation) + ", but "
                         + (expected == null ? operation.value() : expected).text()
                         + " was never written to " + operation.command().key() + ".",
                 evidence);
@@ -104,7 +110,7 @@ public final class Witness {
     private Verdict verdict(String sentence) {
         return Verdict.invalid(
                 sentence,
-                named.stream().map(on::operation).map(Witness::evidence).toList());
+                named.stream().map(one -> evidence(on, one)).toList());
     }
 
     private boolean reasoned(Step step) {
@@ -198,10 +204,10 @@ public final class Witness {
             return told(story)
                     + (step.from() == read
                             ? ": " + brief(step.to()) + " is not in it."
-                            : ": yet " + on.operation(read).text() + ".");
+                            : ": yet " + text(read) + ".");
         }
         int newer = step.from() == read ? step.to() : step.from();
-        String told = story.isEmpty() ? on.operation(read).text() : told(story);
+        String told = story.isEmpty() ? text(read) : told(story);
         return told + ": "
                 + (on.source(read) >= 0
                         ? left(on.source(read)) + " had been overwritten by " + left(newer)
@@ -231,9 +237,9 @@ public final class Witness {
 
     private String reasonTold(Step step) {
         List<Step> reason = reason(step.edge());
-        String told = reason.isEmpty() ? on.operation(order.why(step.edge())).text() : told(reason);
+        String told = reason.isEmpty() ? text(order.why(step.edge())) : told(reason);
         if (order.from(step.edge()) == order.why(step.edge()) && !reason.isEmpty()) {
-            told = on.operation(order.why(step.edge())).text() + ", while " + told;
+            told = text(order.why(step.edge())) + ", while " + told;
         }
         return told + ", so that " + brief(step.from()) + " came before " + brief(step.to());
     }
@@ -241,13 +247,13 @@ public final class Witness {
     /** Tells the steps in one sentence, from the last to the first. */
     private String told(List<Step> way) {
         Step last = way.get(way.size() - 1);
-        StringBuilder text = new StringBuilder(on.operation(last.to()).text());
+        StringBuilder text = new StringBuilder(text(last.to()));
         for (int i = way.size() - 1; i >= 0; i--) {
             Step step = way.get(i);
             Operation before = on.operation(step.from());
             if (reasoned(step)) {
                 text.append(", which comes after ").append(brief(step.from())).append(" since ");
-                text.append(on.operation(order.why(step.edge())).text());
+                text.append(text(order.why(step.edge())));
             } else if (shows(step)) {
                 text.append(", which shows ").append(brief(step.from()));
             } else if (on.source(step.to()) == step.from()) {
@@ -291,11 +297,11 @@ public final class Witness {
     }
 
     /** {@code read x → 1}, {@code written x=1}. */
-    private static String done(Operation operation) {
+    private String done(Operation operation) {
         if (operation.command() instanceof Command.Write write) {
             return "written " + write.key() + "=" + write.value().text();
         }
-        String text = operation.textWithoutClient();
+        String text = words.withResult(operation);
         return operation.isRead() ? text : "done " + text;
     }
 
@@ -306,9 +312,13 @@ public final class Witness {
                 : operation.command() instanceof Command.Delete ? "deleted" : "left";
     }
 
-    private String brief(int operation) {
+    private String text(int operation) {
+return words.text(on.operation(operation));
+}
+
+private String brief(int operation) {
         Operation named = on.operation(operation);
-        return named.client() + "'s " + named.command().text();
+        return named.client() + "'s " + words.command(named);
     }
 
     /** {@code x=1}: the value that a change left. */
@@ -321,19 +331,11 @@ public final class Witness {
     /** The operations as evidence. */
     public static List<Evidence> evidence(Dependencies on, int[] operations) {
         return Arrays.stream(operations)
-                .mapToObj(on::operation)
-                .map(Witness::evidence)
+                .mapToObj(one -> evidence(on, one))
                 .toList();
     }
 
-    static Evidence evidence(Operation operation) {
-        boolean done = operation.ok() && !operation.isRead();
-        return new Evidence(
-                operation.id(),
-                done ? operation.returnedNanos() : operation.invokedNanos(),
-                operation.text() + ", from "
-                        + SimTime.moment(operation.invokedNanos(), operation.returnedNanos())
-                        + " to "
-                        + SimTime.moment(operation.returnedNanos(), operation.invokedNanos()));
-    }
+    private static Evidence evidence(Dependencies on, int operation) {
+return TimedEvidence.of(on.operation(operation), on.history().words());
+}
 }

@@ -1,5 +1,8 @@
 package dev.anachron.check.register;
 
+import dev.anachron.check.TimedEvidence;
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
@@ -45,7 +48,7 @@ public abstract class ReadsOfRegisters implements Checker {
                 }
                 Breach breach = register.breach(read);
                 if (breach != null) {
-                    return invalid(breach.in(history));
+                    return invalid(breach.in(history), history.words());
                 }
                 judged += register.couldBeStale(read) ? 1 : 0;
             }
@@ -68,23 +71,8 @@ public abstract class ReadsOfRegisters implements Checker {
         return registers;
     }
 
-    private static Verdict invalid(Breach breach) {
-        return Verdict.invalid(
-                breach.sentence(),
-                breach.operations()
-                        .map(operation -> new Evidence(
-                                operation.id(),
-                                operation.isRead() || !operation.ok()
-                                        ? operation.invokedNanos()
-                                        : operation.returnedNanos(),
-                                operation.text() + ", from "
-                                        + SimTime.moment(
-                                                operation.invokedNanos(), operation.returnedNanos())
-                                        + " to "
-                                        + SimTime.moment(
-                                                operation.returnedNanos(),
-                                                operation.invokedNanos())))
-                        .toList());
+    private static Verdict invalid(Breach breach, OperationWords words) {
+return Verdict.invalid(breach.sentence(words), breach.operations().map(one -> TimedEvidence.of(one, words)).toList());
     }
 
     /** Whether this is {@link #NOT_JUDGED}. */

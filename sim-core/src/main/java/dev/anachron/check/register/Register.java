@@ -1,5 +1,7 @@
 package dev.anachron.check.register;
 
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -61,7 +63,7 @@ final class Register {
             return Stream.of(source, overwriting, read).flatMap(Stream::ofNullable);
         }
 
-        String sentence() {
+        String sentence(OperationWords words) {
             long overwrittenNanos =
                     overwriting == null ? read.invokedNanos() : overwriting.returnedNanos();
             String asked =
@@ -74,7 +76,7 @@ final class Register {
                                 : ", but no client had asked to write " + value + " by then.");
             }
             return asked + ", but " + overwriting.client() + "'s "
-                    + overwriting.command().text() + " had already been acknowledged at "
+                    + words.command(overwriting) + " had already been acknowledged at "
                     + SimTime.moment(overwrittenNanos, read.invokedNanos())
                     + (source == null
                             ? "."

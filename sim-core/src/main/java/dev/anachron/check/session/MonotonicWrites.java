@@ -1,5 +1,7 @@
 package dev.anachron.check.session;
 
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.AmbiguousReads;
@@ -120,9 +122,10 @@ public final class MonotonicWrites implements OrderChecker {
         Operation change = on.operation(repeat.change());
         Operation later = on.operation(repeat.later());
         Operation seen = on.operation(repeat.seen());
+OperationWords words = on.history().words();
         return Verdict.invalid(
-                change.text() + " took effect again after " + later.text() + " (version "
-                        + later.version() + "): " + seen.text() + " found it as version "
+                words.text(change) + " took effect again after " + words.text(later) + " (version "
+                        + later.version() + "): " + words.text(seen) + " found it as version "
                         + seen.version() + ", and its client had been told of "
                         + change.version() + ".",
                 Witness.evidence(on, new int[] {repeat.change(), repeat.later(), repeat.seen()}));

@@ -1,5 +1,7 @@
 package dev.anachron.check.session;
 
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -90,7 +92,7 @@ final class ReadsGoBack {
             }
         }
         if (!found.isEmpty()) {
-            return invalid(found);
+            return invalid(found, part.history().words());
         }
         if (SessionSearch.contests(byValue)) {
             return byValue;
@@ -109,7 +111,7 @@ final class ReadsGoBack {
     }
 
     /** Shows the first read that went back, and keeps the one that went back furthest. */
-    private static Verdict invalid(List<Back> found) {
+    private static Verdict invalid(List<Back> found, OperationWords words) {
         Back first = found.get(0);
         Back worst = first;
         for (Back back : found) {
@@ -119,27 +121,27 @@ final class ReadsGoBack {
         long knownNanos = first.known().returnedNanos();
         String more = found.size() == 1 ? "" : " (and " + (found.size() - 1) + " more)";
         return Verdict.invalid(
-                told(first.read()) + " at " + SimTime.moment(askedNanos, knownNanos) + ", after "
-                        + told(first.known()) + " at "
+                told(first.read(), words) + " at " + SimTime.moment(askedNanos, knownNanos) + ", after "
+                        + told(first.known(), words) + " at "
                         + SimTime.moment(knownNanos, askedNanos) + more + ".",
-                evidence(first),
-                worst.equals(first) ? List.of() : evidence(worst));
+                evidence(first, words),
+                worst.equals(first) ? List.of() : evidence(worst, words));
     }
 
-    private static List<Evidence> evidence(Back back) {
+    private static List<Evidence> evidence(Back back, OperationWords words) {
         return List.of(
-                new Evidence(back.known().id(), back.known().returnedNanos(), told(back.known())),
-                new Evidence(back.read().id(), back.read().invokedNanos(), told(back.read())));
+                new Evidence(back.known().id(), back.known().returnedNanos(), told(back.known(), words)),
+                new Evidence(back.read().id(), back.read().invokedNanos(), told(back.read(), words)));
     }
 
     /**
      * {@code c1 read x → 3 (version 7@2, from n1)}, or {@code c1's write x=3 (version 7@2)}. A read that
      * found nothing has no version.
      */
-    private static String told(Operation operation) {
+    private static String told(Operation operation, OperationWords words) {
         String what = operation.client()
                 + (operation.isRead() ? " " : "'s ")
-                + operation.textWithoutClient();
+                + words.withResult(operation);
         List<String> source = new ArrayList<>();
         if (!operation.version().equals(Version.NONE)) {
             source.add("version " + operation.version());

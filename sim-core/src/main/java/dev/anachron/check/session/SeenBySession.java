@@ -1,5 +1,7 @@
 package dev.anachron.check.session;
 
+import dev.anachron.history.OperationWords;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -277,16 +279,17 @@ final class SeenBySession {
         Operation replaced = on.operation(before);
         return Verdict.invalid(
                 back.reason() + " Before that, at " + SimTime.moment(replaced.returnedNanos())
-                        + ", " + replaced.text() + ".",
+                        + ", " + on.history().words().text(replaced) + ".",
                 Witness.evidence(on, new int[] {before, own, read}));
     }
 
     private Verdict broken(int known, int read) {
         Operation before = on.operation(known);
         Operation back = on.operation(read);
+OperationWords words = on.history().words();
         return Verdict.invalid(
-                back.text() + " at " + SimTime.moment(back.invokedNanos(), before.returnedNanos())
-                        + (known < read ? ", after " : ", before ") + before.text() + " at "
+                words.text(back) + " at " + SimTime.moment(back.invokedNanos(), before.returnedNanos())
+                        + (known < read ? ", after " : ", before ") + words.text(before) + " at "
                         + SimTime.moment(before.returnedNanos(), back.invokedNanos()) + ".",
                 Witness.evidence(on, new int[] {known, read}));
     }
