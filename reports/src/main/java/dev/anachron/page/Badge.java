@@ -1,6 +1,7 @@
 package dev.anachron.page;
 
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.report.SearchOutcome;
 
 /**
  * A word with a shape, so that its meaning does not depend on colour alone.
@@ -22,12 +23,18 @@ public record Badge(String style, String glyph, String word) {
         return new Badge("open", "?", word);
     }
 
-    static Badge of(Status status) {
+    public static Badge of(Status status) {
         return switch (status) {
             case VALID -> good("holds");
             case UNKNOWN -> open("undecided");
             case INVALID -> bad("violated");
         };
+    }
+
+    static Badge of(SearchOutcome outcome) {
+        return outcome == SearchOutcome.UNDECIDED
+                ? open("undecided")
+                : met(outcome == SearchOutcome.MET);
     }
 
     static Badge met(boolean met) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds verdicts and numbers by name. Those that a run does not have are left out. */
-final class Findings {
+public final class Findings {
     /** The five properties of the Raft paper (Figure 3), by the names of their checkers. */
     static final List<String> SAFETY = List.of(
             "election-safety",
@@ -21,7 +21,7 @@ final class Findings {
 
     private Findings() {}
 
-    static Optional<Finding> named(Judged judged, String checker) {
+    public static Optional<Finding> named(Judged judged, String checker) {
         return judged.findings().stream()
                 .filter(finding -> finding.checker().equals(checker))
                 .findFirst();
@@ -31,14 +31,38 @@ final class Findings {
         return named(judged, checker).map(finding -> finding.verdict().status());
     }
 
-    static Optional<Measured> measured(Judged judged, String measure) {
+    public static Optional<Measured> measured(Judged judged, String measure) {
         return judged.measures().stream()
                 .filter(measured -> measured.measure().equals(measure))
                 .findFirst();
     }
 
+    /** Whether the promise was judged, with this result. */
+    public static boolean is(Judged judged, String checker, Status status) {
+        return status(judged, checker).equals(Optional.of(status));
+    }
+
+    /** The names of the findings with this status, in their order. */
+    public static List<String> names(List<Finding> findings, Status status) {
+        return findings.stream()
+                .filter(finding -> finding.verdict().status() == status)
+                .map(Finding::checker)
+                .toList();
+    }
+
+    /** Whether there are findings, and all of them hold. */
+    static boolean allHold(List<Finding> findings) {
+        return !findings.isEmpty() && names(findings, Status.VALID).size() == findings.size();
+    }
+
+    /** Whether it is a violation with evidence. */
+    static boolean isProven(Finding finding) {
+        return finding.verdict().status() == Status.INVALID
+                && !finding.verdict().evidence().isEmpty();
+    }
+
     /** The value of a measure; NaN if there is none. */
-    static double number(Judged judged, String measure) {
+    public static double number(Judged judged, String measure) {
         return measured(judged, measure).map(Measured::value).orElse(Double.NaN);
     }
 
@@ -61,14 +85,6 @@ final class Findings {
         }
         return judged.findings().stream()
                 .filter(finding -> SAFETY.contains(finding.checker()))
-                .toList();
-    }
-
-    /** The safety properties that broke, by name. */
-    static List<String> broken(Judged judged) {
-        return safety(judged).stream()
-                .filter(finding -> finding.verdict().status() == Status.INVALID)
-                .map(Finding::checker)
                 .toList();
     }
 }

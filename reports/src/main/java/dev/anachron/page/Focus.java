@@ -6,7 +6,6 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
@@ -71,8 +70,7 @@ record Focus(
         String promise = Phrases.toldBy(subject.name());
         return Findings.named(judged, promise)
                 .filter(finding -> judged.blame() == null) // the blame is about the main violation
-                .filter(finding -> finding.verdict().status() == Status.INVALID)
-                .filter(finding -> !finding.verdict().evidence().isEmpty())
+                .filter(Findings::isProven)
                 .or(() -> counted(judged, subject))
                 .or(() -> graver(judged, subject))
                 .or(judged::mostTelling)
@@ -89,8 +87,7 @@ record Focus(
                 : Harm.besides(judged, subject.name())
                         .filter(Harm::isGrave)
                         .flatMap(harm -> Findings.named(judged, harm.promise()))
-                        .filter(finding -> finding.verdict().status() == Status.INVALID)
-                        .filter(finding -> !finding.verdict().evidence().isEmpty());
+                        .filter(Findings::isProven);
     }
 
     /**

@@ -88,7 +88,7 @@ record Harm(String subject) {
             return false; // a transfer decided by an old balance, but the store did the sums
         }
         if (!Phrases.counts(subject)) {
-            return isBroken(judged, subject);
+            return Findings.is(judged, subject, Status.INVALID);
         }
         double count = Findings.number(judged, subject);
         if (Double.isNaN(count) || count == 0) {
@@ -99,8 +99,7 @@ record Harm(String subject) {
         }
         if (IN_LAST_READ.contains(subject)) {
             return !(Findings.number(judged, "stale-reads") > 0)
-                    || judged.variant().expectations().stream()
-                            .anyMatch(one -> one.subject().equals(subject))
+                    || judged.variant().expects(subject)
                     || isKept(judged, "convergence");
         }
         String promise = Phrases.promiseOf(subject);
@@ -113,10 +112,6 @@ record Harm(String subject) {
                         .anyMatch(client -> UsernameWorkload.KIND.equals(client.workload()))
                 || judged.run().history().operations().stream()
                         .anyMatch(one -> one.command() instanceof Command.PutIfAbsent);
-    }
-
-    private static boolean isBroken(Judged judged, String promise) {
-        return Findings.status(judged, promise).orElse(Status.VALID) == Status.INVALID;
     }
 
     /** Whether the promise was put to the test and held. */

@@ -1,6 +1,5 @@
 package dev.anachron.page;
 
-import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.Operation;
 import dev.anachron.player.Film.Again;
 import dev.anachron.player.Film.Moment;
@@ -72,8 +71,7 @@ public final class HighlightSelector {
     /** The moments at which promises broke. */
     private static List<Moment> violations(Judged judged) {
         return judged.findings().stream()
-                .filter(finding -> finding.verdict().status() == Status.INVALID)
-                .filter(finding -> !finding.verdict().evidence().isEmpty())
+                .filter(Findings::isProven)
                 .map(finding -> new Moment(
                         judged.brokenNanos(finding),
                         "violation",

@@ -1,6 +1,7 @@
 package dev.anachron.page;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -10,9 +11,11 @@ import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.report.Enumerations;
 import dev.anachron.report.HistoryReport;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.OverallVerdict;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +24,12 @@ import java.util.List;
 final class HistoryAnswer {
     private final Judged judged;
     private final List<Finding> deciding;
-    private final Status worst;
+    private final OverallVerdict overall;
 
     HistoryAnswer(HistoryReport report) {
         this.judged = report.judged();
         this.deciding = report.deciding();
-        this.worst = deciding.stream()
-                .map(Finding::status)
-                .max(Status::compareTo)
-                .orElse(Status.UNKNOWN);
+        this.overall = OverallVerdict.of(deciding);
     }
 
     String question() {
@@ -39,8 +39,8 @@ final class HistoryAnswer {
 
     /** The finding to explain. A level that only breaks with a weaker one has its proof there. */
     Finding explained() {
-        Finding first = decisive().get(0);
-        return worst == Status.INVALID
+        Finding first = overall.findings().get(0);
+        return overall.status() == Status.INVALID
                         && levels().followsFromWeaker(judged.verdicts(), first.checker())
                 ? levels().brokenBelow(judged.verdicts(), first.checker())
                         .flatMap(name -> Findings.named(judged, name))
@@ -48,38 +48,33 @@ final class HistoryAnswer {
                 : first;
     }
 
-    private List<Finding> decisive() {
-        return deciding.stream().filter(finding -> finding.status() == worst).toList();
-    }
-
     private LevelMap levels() {
         return IsolationChecker.judges(judged.run().history()) ? Isolation.MAP : Lattice.MAP;
     }
 
     VariantHeadline mark() {
-        String names = Texts.list(decisive().stream().map(Finding::checker).toList());
-        boolean one = decisive().size() == 1;
-        return switch (worst) {
+        String names = Enumerations.all(overall.names());
+        boolean one = overall.findings().size() == 1;
+        return switch (overall.status()) {
             case VALID ->
                 new VariantHeadline(
-                        "", names + (one ? " holds" : " hold"), "", tested() ? "good" : "open");
+                        "",
+                        names + (one ? " holds" : " hold"),
+                        "",
+                        overall.tested() ? "good" : "open");
             case INVALID -> new VariantHeadline("", names + " violated", "", "bad");
             case UNKNOWN -> new VariantHeadline("", names + " undecided", "", "open");
         };
     }
 
-    private boolean tested() {
-        return decisive().stream().anyMatch(finding -> finding.verdict().tested());
-    }
-
     Reply reply() {
-        String word = switch (worst) {
-            case VALID -> tested() ? "Yes." : "Yes, but nothing tested it.";
+        String word = switch (overall.status()) {
+            case VALID -> overall.tested() ? "Yes." : "Yes, but nothing tested it.";
             case INVALID -> "No.";
             case UNKNOWN -> "Undecided.";
         };
         List<Reply.Part> parts = new ArrayList<>();
-        String harm = worst == Status.INVALID ? harm() : "";
+        String harm = overall.status() == Status.INVALID ? harm() : "";
         if (!harm.isEmpty()) {
             parts.add(new Reply.Part(harm + " ", "wrong"));
         }
@@ -98,7 +93,7 @@ final class HistoryAnswer {
             // missed.
             boolean queue = Durability.lost(judged.dossier()).stream()
                     .anyMatch(one -> one.command() instanceof Command.Enqueue);
-            return (queue ? "At least " : "") + Texts.count((long) lost, "acknowledged write")
+            return (queue ? "At least " : "") + Counts.of((long) lost, "acknowledged write")
                     + (lost == 1 ? " is" : " are") + " missing in the end.";
         }
         return Findings.number(judged, "stale-reads") > 0 ? staleReads() : "";
@@ -112,7 +107,7 @@ final class HistoryAnswer {
         }
         double millis = Findings.number(judged, "staleness.max");
         int known = Staleness.of(judged.dossier()).size();
-        String reads = Texts.count(known, "read")
+        String reads = Counts.of(known, "read")
                 + (known < judged.run().history().reads().count() ? " that can be measured" : "");
         return stale == 0
                 ? "None of " + reads + " is known to be stale."
@@ -125,7 +120,7 @@ final class HistoryAnswer {
 
     private String strongest() {
         List<String> held = levels().strongest(judged.verdicts(), Verdict::tested);
-        return worst == Status.VALID || held.isEmpty()
+        return overall.status() == Status.VALID || held.isEmpty()
                 ? ""
                 : "Strongest that held: " + String.join(", ", held) + ".";
     }

@@ -5,8 +5,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.invariant.Durability;
-import dev.anachron.check.staleness.ReadStaleness;
-import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.render.Svg;
@@ -65,9 +63,7 @@ final class HistoryTimeline {
     private SortedSet<Integer> wrong() {
         SortedSet<Integer> wrong = new TreeSet<>();
         if (Findings.number(judged, "stale-reads") > 0) {
-            Staleness.of(judged.dossier()).stream()
-                    .filter(ReadStaleness::stale)
-                    .forEach(one -> wrong.add(one.read().id()));
+            SimilarViolations.staleReads(judged.dossier()).forEach(one -> wrong.add(one.id()));
         }
         if (Findings.number(judged, "lost-writes") > 0) {
             // A sum does not show which additions it lacks.

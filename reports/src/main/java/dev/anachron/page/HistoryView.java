@@ -1,18 +1,16 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.register.ReadsOfRegisters;
-import dev.anachron.check.staleness.ReadStaleness;
-import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
 import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.summary.SummaryPicture;
 import dev.anachron.report.HistoryReport;
@@ -82,8 +80,11 @@ public final class HistoryView {
                 List.of(),
                 judged.run().faults().stream().map(this::fault).toList(),
                 judged.variant().drawn(),
-                verdicts(),
-                measures(),
+                VariantView.VerdictView.of(judged, HistoryView::badge),
+                judged.measures().stream()
+                        .filter(one -> !Double.isNaN(one.value()))
+                        .map(VariantView.MeasureView::of)
+                        .toList(),
                 "",
                 "",
                 SummaryPicture.NONE,
@@ -96,22 +97,20 @@ public final class HistoryView {
         sentences.add((report.source().timed()
                         ? "In " + Texts.span(judged.run().simulatedNanos()) + ", "
                         : "")
-                + outcomes(all) + ".");
+                + Texts.outcomes(judged.run().history(), noun()) + ".");
         sentences.add(answer.staleReads());
         SortedMap<NodeId, Long> stale = Findings.number(judged, "stale-reads") > 0
-                ? byNode(Staleness.of(judged.dossier()).stream()
-                        .filter(ReadStaleness::stale)
-                        .map(ReadStaleness::read))
+                ? byNode(SimilarViolations.staleReads(judged.dossier()))
                 : new TreeMap<>();
         byNode(all.stream().filter(Operation::ok)).entrySet().stream()
                 .limit(NODES_AT_MOST)
                 .forEach(node -> {
                     long old = stale.getOrDefault(node.getKey(), 0L);
                     sentences.add("Node " + node.getKey() + " completed "
-                            + Texts.count(node.getValue(), noun())
+                            + Counts.of(node.getValue(), noun())
                             + (old == 0
                                     ? "."
-                                    : ", among them " + Texts.count(old, "stale read") + "."));
+                                    : ", among them " + Counts.of(old, "stale read") + "."));
                 });
         sentences.remove("");
         return sentences;
@@ -127,13 +126,6 @@ public final class HistoryView {
 
     private String noun() {
         return IsolationChecker.judges(judged.run().history()) ? "transaction" : "operation";
-    }
-
-    private String outcomes(List<Operation> operations) {
-        History some = new History(operations);
-        return Texts.count(operations.size(), noun()) + ": " + some.count(Outcome.OK) + " ok, "
-                + some.count(Outcome.FAIL) + " failed, " + some.count(Outcome.INFO)
-                + " of unknown outcome";
     }
 
     private VariantView.Why proof() {
@@ -175,25 +167,15 @@ public final class HistoryView {
 
     private FaultView fault(FaultReport fault) {
         Run run = judged.run();
+        List<Operation> meanwhile =
+                run.history().operations().stream().filter(fault::overlaps).toList();
         return new FaultView(
                 fault.what(),
                 timeline.moment(fault.atNanos()),
                 FaultView.until(run, fault, timeline.moment(fault.untilNanos())),
                 Badge.open("not known"),
                 "",
-                outcomes(run.history().operations().stream()
-                        .filter(fault::overlaps)
-                        .toList()));
-    }
-
-    private List<VariantView.VerdictView> verdicts() {
-        return judged.findings().stream()
-                .map(one -> new VariantView.VerdictView(
-                        one.checker(),
-                        one.promise(),
-                        badge(one.verdict()),
-                        Texts.closed(one.verdict().reason())))
-                .toList();
+                Texts.outcomes(new History(meanwhile), noun()));
     }
 
     private static Badge badge(Verdict verdict) {
@@ -203,13 +185,5 @@ public final class HistoryView {
         return verdict.status() == Status.VALID && !verdict.tested()
                 ? Badge.open("holds, untested")
                 : Badge.of(verdict.status());
-    }
-
-    private List<VariantView.MeasureView> measures() {
-        return judged.measures().stream()
-                .filter(one -> !Double.isNaN(one.value()))
-                .map(one -> new VariantView.MeasureView(
-                        one.measure(), one.summary(), Texts.quantity(one.value(), one.unit())))
-                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Counts;
 import dev.anachron.page.VariantView.Reference;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.player.Film;
@@ -179,7 +180,7 @@ public record PageView(
                 Captions.story(report.scenario()),
                 met(report),
                 promise.equals("linearizable") ? "" : promise,
-                vacuous == 0 ? "" : Texts.count(vacuous, "vacuous run"),
+                vacuous == 0 ? "" : Counts.of(vacuous, "vacuous run"),
                 new Imprint(
                         report.scenario().name(),
                         Long.toString(report.seed()),

@@ -5,7 +5,6 @@ import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.page.VariantView.Step;
 import dev.anachron.page.VariantView.Why;
-import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.report.Judged;
 
 import java.util.ArrayList;
@@ -46,10 +45,7 @@ final class PrecedingAnswer {
                 ? operation.client() + " gets the current value" + node + ": "
                         + Value.brief(operation.value())
                 : operation.text();
-        return new Step(
-                TimeSpan.seconds(operation.returnedNanos()),
-                operation.returnedNanos(),
-                operation.id(),
-                "All is well: " + what + ".");
+        return Step.of(
+                operation.returnedNanos(), operation.id(), "All is well: " + what + ".", List.of());
     }
 }

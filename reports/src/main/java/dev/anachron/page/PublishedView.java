@@ -123,7 +123,8 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
                 VariantRow.expected(judged, name));
     }
 
-    private static String difference(double measured, double published) {
+    /** In percent of the published number; empty if they cannot be compared. */
+    public static String difference(double measured, double published) {
         double share = measured / published - 1;
         return Double.isFinite(share) ? String.format(Locale.ROOT, "%+.1f %%", share * 100) : "";
     }

@@ -1,10 +1,12 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.RealBesideSimulated;
+import dev.anachron.report.Enumerations;
 import dev.anachron.report.Judged;
 import dev.anachron.report.real.Quantity;
 import dev.anachron.report.real.RealComparison;
@@ -33,7 +35,7 @@ public final class RealView {
     private RealView() {}
 
     public static String servers(RealComparison comparison) {
-        return Texts.list(
+        return Enumerations.all(
                 comparison.variants().stream().map(Variant::server).distinct().toList());
     }
 
@@ -90,17 +92,16 @@ public final class RealView {
 
     private static String some(List<String> names) {
         return names.size() <= NAMED + 1
-                ? Texts.list(names)
-                : String.join(", ", names.subList(0, NAMED)) + " and " + (names.size() - NAMED)
-                        + " more";
+                ? Enumerations.all(names)
+                : Enumerations.first(NAMED, names);
     }
 
     public static String realHeading(Variant variant) {
-        return variant.server() + ", " + Texts.count(variant.runs().size(), "run");
+        return variant.server() + ", " + Counts.of(variant.runs().size(), "run");
     }
 
     public static String simulatedHeading(Variant variant) {
-        return "simulated, " + Texts.count(variant.simulated().size(), "seed");
+        return "simulated, " + Counts.of(variant.simulated().size(), "seed");
     }
 
     /** The main promises, those on which the sides disagree, the script and the numbers. */
@@ -132,8 +133,7 @@ public final class RealView {
         return promise.disagrees()
                 || variant.runs().get(0).report().deciding().stream()
                         .anyMatch(finding -> finding.checker().equals(promise.name()))
-                || variant.written().expectations().stream()
-                        .anyMatch(one -> one.subject().equals(promise.name()));
+                || variant.written().expects(promise.name());
     }
 
     private static Row row(RealComparison.Promise promise) {
@@ -207,7 +207,7 @@ public final class RealView {
         return unmet.isEmpty()
                 ? "met on the real servers"
                 : "not met in " + unmet.size() + " of "
-                        + Texts.count(expected.results().size(), "real run") + ": "
+                        + Counts.of(expected.results().size(), "real run") + ": "
                         + String.join(", ", unmet.stream().distinct().toList());
     }
 

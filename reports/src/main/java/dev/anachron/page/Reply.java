@@ -4,14 +4,12 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
-import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Told;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -159,7 +157,7 @@ public record Reply(String word, List<Part> parts, String more) {
      * something good. One run in which something happens answers only the question whether it can happen.
      */
     private static String word(Report report, VariantHeadline written) {
-        
+
         Judged first = report.variants().get(0);
         boolean demonstrates = first.variant().expectations().stream()
                 .anyMatch(one -> one.demand() instanceof Expectation.Violated);
@@ -175,5 +173,4 @@ public record Reply(String word, List<Part> parts, String more) {
             default -> "";
         };
     }
-
 }

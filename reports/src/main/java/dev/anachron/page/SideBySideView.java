@@ -75,8 +75,6 @@ public record SideBySideView(
         return results.stream().anyMatch(result -> result.page().shows(mark));
     }
 
-    private static final Badge NOT_CHECKED = Badge.open("not checked");
-
     /** The rows with different values, or those with equal ones. */
     public static <T> List<Row<T>> rows(List<Row<T>> rows, boolean apart) {
         return rows.stream().filter(row -> row.differs() == apart).toList();
@@ -131,7 +129,10 @@ public record SideBySideView(
                 columns,
                 VariantView::verdicts,
                 new Reader<>(
-                        VerdictView::name, VerdictView::promise, VerdictView::badge, NOT_CHECKED));
+                        VerdictView::name,
+                        VerdictView::promise,
+                        VerdictView::badge,
+                        VariantRow.NOT_CHECKED));
     }
 
     private static List<Row<String>> numbers(List<Column> columns) {

@@ -121,10 +121,11 @@ final class SimilarViolations {
     }
 
     private static List<Integer> stale(Dossier dossier) {
-        return Staleness.of(dossier).stream()
-                .filter(ReadStaleness::stale)
-                .map(read -> read.read().id())
-                .toList();
+        return staleReads(dossier).map(Operation::id).toList();
+    }
+
+    static Stream<Operation> staleReads(Dossier dossier) {
+        return Staleness.of(dossier).stream().filter(ReadStaleness::stale).map(ReadStaleness::read);
     }
 
     /** The number of reads that went back in time, if this is the error in the run; otherwise 0. */

@@ -128,7 +128,7 @@ public record SweepView(
     }
 
     public String title() {
-        return summary.design().scenario() + " over " + Long.toString(summary.seeds()) + " seeds";
+        return summary.design().scenario() + " over " + summary.seeds() + " seeds";
     }
 
     /** For example {@code 1..200}. */
@@ -144,11 +144,7 @@ public record SweepView(
     }
 
     public Badge met() {
-        return switch (summary.outcome()) {
-            case MET -> Badge.met(true);
-            case NOT_MET -> Badge.met(false);
-            case UNDECIDED -> Badge.open("undecided");
-        };
+        return Badge.of(summary.outcome());
     }
 
     private static List<Promise> promises(List<Tally> tallies, Set<String> expected) {
@@ -203,20 +199,16 @@ public record SweepView(
     }
 
     private static Expectation expectation(Tally tally, Came came) {
-        String said = "met with " + Long.toString(came.met()) + " of " + Long.toString(came.runs())
+        String said = "met with " + came.met() + " of " + came.runs()
                 + " seeds"
                 + (came.undecided().count() > 0
-                        ? ", undecided with " + Long.toString(came.undecided().count())
+                        ? ", undecided with " + came.undecided().count()
                         : "");
         return new Expectation(
                 tally.cell().title(),
                 came.expected().text(),
                 came.expected().sometimes() ? "with some seed" : "with every seed",
-                switch (came.outcome()) {
-                    case MET -> Badge.met(true);
-                    case NOT_MET -> Badge.met(false);
-                    case UNDECIDED -> Badge.open("undecided");
-                },
+                Badge.of(came.outcome()),
                 said,
                 Runs.of(came.unmet()));
     }
@@ -252,8 +244,7 @@ public record SweepView(
 
     private static Distribution distribution(
             Tally tally, Spread spread, double least, double most) {
-        String never =
-                spread.endless() == 0 ? "" : " and " + Long.toString(spread.endless()) + " never";
+        String never = spread.endless() == 0 ? "" : " and " + spread.endless() + " never";
         return new Distribution(
                 tally.cell().title(),
                 Long.toString(spread.count()) + never,
@@ -288,9 +279,9 @@ public record SweepView(
         paired.promises()
                 .forEach((promise, split) -> promises.add(promise + ": broken by "
                         + paired.other().variant() + " alone with "
-                        + Long.toString(split.otherAlone()) + " seeds, by "
+                        + split.otherAlone() + " seeds, by "
                         + paired.base().variant() + " alone with "
-                        + Long.toString(split.baseAlone())));
+                        + split.baseAlone()));
         List<Differs> rows = new ArrayList<>();
         paired.measures().forEach((name, difference) -> {
             boolean clear = Math.abs(difference.mean()) > difference.half();

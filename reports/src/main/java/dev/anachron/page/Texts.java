@@ -1,7 +1,11 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+import dev.anachron.history.History;
+import dev.anachron.history.Outcome;
+import dev.anachron.report.Enumerations;
 
 import java.util.List;
 import java.util.Locale;
@@ -99,22 +103,16 @@ final class Texts {
         return unit.isEmpty() ? number(value) : number(value) + " " + unit;
     }
 
+    /** {@code 9 operations: 7 ok, 1 failed, 1 of unknown outcome}. */
+    static String outcomes(History history, String noun) {
+        return Counts.of(history.operations().size(), noun) + ": " + history.count(Outcome.OK)
+                + " ok, " + history.count(Outcome.FAIL) + " failed, " + history.count(Outcome.INFO)
+                + " of unknown outcome";
+    }
+
     /** {@code ‘a’, ‘b’ and ‘c’}. */
     static String names(List<String> names) {
-        return list(names.stream().map(n -> "‘" + n + "’").toList());
-    }
-
-    /** {@code a, b and c}. */
-    static String list(List<String> names) {
-        int last = names.size() - 1;
-        return last < 1
-                ? String.join("", names)
-                : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
-    }
-
-    /** {@code 1 read}, {@code 2 reads}. */
-    static String count(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
+        return Enumerations.all(names.stream().map(n -> "‘" + n + "’").toList());
     }
 
     /** A name from code as words: {@code messagesDropped} is {@code messages dropped}. */

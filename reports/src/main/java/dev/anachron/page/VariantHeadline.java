@@ -40,6 +40,9 @@ public record VariantHeadline(String value, String what, String but, String styl
     private static final String WARNING = "warning";
     private static final String OPEN = "open";
 
+    private static final VariantHeadline UNMEASURED =
+            new VariantHeadline("", "nothing to measure", "", OPEN);
+
     /** The promises to mention if nothing went wrong, the most telling first. */
     private static final List<String> TELLING = List.of(
             "serializable",
@@ -158,7 +161,7 @@ public record VariantHeadline(String value, String what, String but, String styl
         }
         return TELLING.stream()
                 .filter(promise -> Harm.isKept(judged, promise)
-                        || Findings.status(judged, promise).equals(Optional.of(Status.UNKNOWN)))
+                        || Findings.is(judged, promise, Status.UNKNOWN))
                 .findFirst()
                 .map(promise -> promise(judged, promise, judged.verdict(promise).status()))
                 .orElseGet(() -> new VariantHeadline("", "no promise was broken", "", PLAIN));
@@ -210,14 +213,14 @@ public record VariantHeadline(String value, String what, String but, String styl
         return Findings.status(judged, subject)
                 .map(status -> promise(judged, subject, status))
                 .or(() -> Findings.measured(judged, subject).map(VariantHeadline::number))
-                .orElseGet(() -> new VariantHeadline("", "nothing to measure", "", OPEN));
+                .orElse(UNMEASURED);
     }
 
     private static VariantHeadline counted(Judged judged, Subject asked) {
         String measure = asked.name();
         double value = Findings.number(judged, measure);
         if (Double.isNaN(value)) {
-            return new VariantHeadline("", "nothing to measure", "", OPEN);
+            return UNMEASURED;
         }
         long count = (long) value;
         if (measure.equals(Phrases.MONEY)) {
@@ -260,17 +263,13 @@ public record VariantHeadline(String value, String what, String but, String styl
     /** The mark for all promises that the variant's expectations name. */
     private static VariantHeadline promises(Judged judged) {
         List<Finding> atStake = Findings.atStake(judged);
-        List<String> broken = atStake.stream()
-                .filter(finding -> finding.verdict().status() == Status.INVALID)
-                .sorted((one, other) -> Boolean.compare(
-                        judged.expectsBroken(other.checker()), judged.expectsBroken(one.checker())))
-                .map(Finding::checker)
-                .toList();
+        List<String> broken = Findings.names(atStake, Status.INVALID);
         if (!broken.isEmpty()) {
-            return promise(judged, broken.get(0), Status.INVALID);
+            String main =
+                    broken.stream().filter(judged::expectsBroken).findFirst().orElse(broken.get(0));
+            return promise(judged, main, Status.INVALID);
         }
-        boolean all = atStake.stream().allMatch(f -> f.verdict().status() == Status.VALID);
-        return all && !atStake.isEmpty()
+        return Findings.allHold(atStake)
                 ? new VariantHeadline("", "all promises kept", "", GOOD)
                 : new VariantHeadline("", "undecided", "", OPEN);
     }
@@ -279,7 +278,7 @@ public record VariantHeadline(String value, String what, String but, String styl
         double value = measured.value();
         String what = Phrases.after(measured.measure(), value);
         if (Double.isNaN(value)) {
-            return new VariantHeadline("", "nothing to measure", "", OPEN);
+            return UNMEASURED;
         }
         if (Double.isInfinite(value)) {
             return new VariantHeadline("forever", what, "", PLAIN);

@@ -32,7 +32,7 @@ public record VariantRow(
     /** The first sentences of a story may have this many characters. */
     private static final int OPENING = 95;
 
-    private static final Badge NOT_CHECKED = Badge.open("not checked");
+    static final Badge NOT_CHECKED = Badge.open("not checked");
 
     /**
      * An expectation and its result.
@@ -128,18 +128,14 @@ public record VariantRow(
     /** One badge for all promises in the variant's expectations, and the safety properties. */
     private static Badge promises(Judged judged) {
         List<Finding> atStake = Findings.atStake(judged);
-        List<String> broken = atStake.stream()
-                .filter(f -> f.verdict().status() == Status.INVALID)
-                .map(Finding::checker)
-                .toList();
+        List<String> broken = Findings.names(atStake, Status.INVALID);
         if (broken.size() == 1) {
             return Badge.bad(broken.get(0) + " violated");
         }
         if (!broken.isEmpty()) {
             return Badge.bad(broken.size() + " promises violated");
         }
-        boolean all = atStake.stream().allMatch(f -> f.verdict().status() == Status.VALID);
-        return all && !atStake.isEmpty() ? Badge.good(held(atStake)) : Badge.open("undecided");
+        return Findings.allHold(atStake) ? Badge.good(held(atStake)) : Badge.open("undecided");
     }
 
     private static String held(List<Finding> atStake) {
@@ -155,15 +151,16 @@ public record VariantRow(
 
     private static Badge safety(Judged judged) {
         List<Finding> checked = Findings.safety(judged);
-        List<String> broken = Findings.broken(judged);
+        List<String> broken = Findings.names(checked, Status.INVALID);
         if (!broken.isEmpty()) {
             return Badge.bad(broken.size() == 1 ? broken.get(0) : broken.size() + " violated");
         }
-        boolean decided = checked.stream().allMatch(f -> f.verdict().status() == Status.VALID);
         if (checked.isEmpty()) {
             return NOT_CHECKED;
         }
-        return decided ? Badge.good("all " + checked.size() + " held") : Badge.open("undecided");
+        return Findings.allHold(checked)
+                ? Badge.good("all " + checked.size() + " held")
+                : Badge.open("undecided");
     }
 
     private static List<Expected> expected(Judged judged) {

@@ -1,7 +1,9 @@
 package dev.anachron.page;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
+import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Waits;
@@ -10,7 +12,6 @@ import dev.anachron.check.staleness.Staleness;
 import dev.anachron.engine.Run;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.render.Svg;
@@ -111,6 +112,17 @@ public record VariantView(
             this(at, atNanos, operation, Caption.NONE, text, Parties.NONE);
         }
 
+        /** One of a simulated run, whose times are shown in seconds. */
+        static Step of(long atNanos, int operation, String text, List<NodeId> parties) {
+            return new Step(
+                    TimeSpan.seconds(atNanos),
+                    atNanos,
+                    operation,
+                    Caption.NONE,
+                    text,
+                    Parties.of(parties));
+        }
+
         /** The note and the text. */
         public String whole() {
             return caption.text().isEmpty() || text.isEmpty()
@@ -207,10 +219,25 @@ public record VariantView(
     public record Line(String at, String place, String text, boolean key, long left) {}
 
     /** A checker and its verdict. */
-    public record VerdictView(String name, String promise, Badge badge, String reason) {}
+    public record VerdictView(String name, String promise, Badge badge, String reason) {
+        static List<VerdictView> of(Judged judged, Function<Verdict, Badge> badge) {
+            return judged.findings().stream()
+                    .map(one -> new VerdictView(
+                            one.checker(),
+                            one.promise(),
+                            badge.apply(one.verdict()),
+                            Texts.closed(one.verdict().reason())))
+                    .toList();
+        }
+    }
 
     /** A measure and its value. */
-    public record MeasureView(String name, String summary, String value) {}
+    public record MeasureView(String name, String summary, String value) {
+        static MeasureView of(Judged.Measured one) {
+            return new MeasureView(
+                    one.measure(), one.summary(), Texts.quantity(one.value(), one.unit()));
+        }
+    }
 
     /**
      * Creates a section.
@@ -253,8 +280,8 @@ public record VariantView(
                 focus == null ? List.of() : Excerpt.of(judged.run().trace(), focus),
                 FaultView.of(judged.run()),
                 judged.variant().drawn(),
-                verdicts(judged),
-                measures(judged),
+                VerdictView.of(judged, verdict -> Badge.of(verdict.status())),
+                judged.measures().stream().map(MeasureView::of).toList(),
                 judged.run().trace().hash(),
                 films.apply(recording.film()),
                 SummaryPicture.of(
@@ -318,12 +345,7 @@ public record VariantView(
                 .anyMatch(operation -> operation.command() instanceof Command.Transaction);
         List<String> story = new ArrayList<>();
         story.add(Texts.sentence(Texts.span(run.simulatedNanos()) + " of virtual time, "
-                + Texts.count(
-                        history.operations().size(), transactions ? "transaction" : "operation")
-                + ": "
-                + history.count(Outcome.OK) + " ok, "
-                + history.count(Outcome.FAIL) + " failed, "
-                + history.count(Outcome.INFO) + " of unknown outcome"));
+                + Texts.outcomes(history, transactions ? "transaction" : "operation")));
         String placement = Placement.text(run, "; shard ");
         if (!placement.isEmpty()) {
             story.add("Shard " + placement + ".");
@@ -345,7 +367,7 @@ public record VariantView(
         if (found.reads() == 0) {
             return "No read returned a value.";
         }
-        String all = Texts.count(found.reads(), "read");
+        String all = Counts.of(found.reads(), "read");
         if (found.staleReads() > 0) {
             String oldest = found.oldestNanos() == 0
                     ? ""
@@ -365,8 +387,7 @@ public record VariantView(
 
     /** The explanation of an error that breaks no promise. */
     private static Why unpromised(Judged judged, Subject subject, VariantHeadline mark) {
-        boolean kept = judged.findings().stream()
-                .noneMatch(finding -> finding.verdict().status() == Status.INVALID);
+        boolean kept = Findings.names(judged.findings(), Status.INVALID).isEmpty();
         String heading = subject.name() + ": " + Texts.closed(mark.brief());
         return new Why(
                 "Why it broke",
@@ -386,13 +407,8 @@ public record VariantView(
                 waited ? "What was waited for" : "Why it broke",
                 focus.finding().checker() + ": " + verdict.reason(),
                 told.stream()
-                        .map(s -> new Step(
-                                TimeSpan.seconds(s.atNanos()),
-                                s.atNanos(),
-                                s.operation(),
-                                Caption.NONE,
-                                Texts.closed(s.text()),
-                                Parties.of(s.parties())))
+                        .map(s -> Step.of(
+                                s.atNanos(), s.operation(), Texts.closed(s.text()), s.parties()))
                         .toList());
     }
 
@@ -404,8 +420,7 @@ public record VariantView(
      * A moment that changed the probability: the event itself, or the last examined one before it.
      */
     private static Step turn(Turn turn) {
-        long atNanos = turn.before().atNanos();
-        return new Step(TimeSpan.seconds(atNanos), atNanos, -1, turn.text());
+        return Step.of(turn.before().atNanos(), -1, turn.text(), List.of());
     }
 
     private static Timeline timeline(
@@ -424,22 +439,5 @@ public record VariantView(
                 : "The same moment here, " + span.text();
         return new Timeline(
                 overview, heading, Svg.render(OperationTimeline.closeUp(judged, highlights, span)));
-    }
-
-    private static List<VerdictView> verdicts(Judged judged) {
-        return judged.findings().stream()
-                .map(f -> new VerdictView(
-                        f.checker(),
-                        f.promise(),
-                        Badge.of(f.verdict().status()),
-                        Texts.closed(f.verdict().reason())))
-                .toList();
-    }
-
-    private static List<MeasureView> measures(Judged judged) {
-        return judged.measures().stream()
-                .map(m -> new MeasureView(
-                        m.measure(), m.summary(), Texts.quantity(m.value(), m.unit())))
-                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
@@ -9,13 +10,12 @@ import dev.anachron.explain.Narrator;
 import dev.anachron.explain.Path;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-import dev.anachron.page.VariantView.Parties;
 import dev.anachron.page.VariantView.Reference;
 import dev.anachron.page.VariantView.Step;
 import dev.anachron.page.VariantView.Why;
-import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Steps;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Span;
@@ -121,7 +121,7 @@ final class WhyItHeld {
         String all = String.join("; ", variant.changes());
         return all.length() <= LONGEST_CHANGES
                 ? all
-                : Texts.count(variant.changes().size(), "change");
+                : Counts.of(variant.changes().size(), "change");
     }
 
     /** The counterparts of the operation that went wrong in the other variant; or else the first change since the first fault. */
@@ -151,11 +151,8 @@ final class WhyItHeld {
     }
 
     private void tell(String beginning, Path path) {
-        steps.add(new Step(
-                TimeSpan.seconds(path.atNanos()),
-                path.atNanos(),
-                -1,
-                beginning + narrator.sentence(path).text()));
+        steps.add(
+                Step.of(path.atNanos(), -1, beginning + narrator.sentence(path).text(), List.of()));
     }
 
     private void tell(Operation operation) {
@@ -178,21 +175,16 @@ final class WhyItHeld {
                             : ". It was not told that it had been done.");
         }
         List<Path> waits = Explanation.ofWait(operation, judged.dossier());
-        steps.add(new Step(
-                TimeSpan.seconds(operation.invokedNanos()),
+        steps.add(Step.of(
                 operation.invokedNanos(),
                 operation.id(),
-                VariantView.Caption.NONE,
-                operation.client() + " asked for "
-                        + (operation.isRead()
-                                ? operation.command().key()
-                                : operation.command().text())
+                Steps.asked(operation)
                         + end
                         + (waits.isEmpty() ? "" : " Meanwhile " + narrator.clauses(waits) + "."),
-                Parties.of(Stream.concat(
+                Stream.concat(
                                 Stream.of(operation.client()),
                                 Stream.ofNullable(operation.servedBy()))
-                        .toList())));
+                        .toList()));
     }
 
     /** The node's own account of its answer, unless that is a list of the replicas' versions. */

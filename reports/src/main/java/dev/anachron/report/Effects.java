@@ -44,9 +44,7 @@ public final class Effects {
         } else if (done.stream().allMatch(action -> action.kind().writes())) {
             return ".";
         }
-        int last = parts.size() - 1;
-        return ": it " + (last == 0 ? "" : String.join(", ", parts.subList(0, last)) + " and ")
-                + parts.get(last) + ".";
+        return ": it " + Enumerations.all(parts) + ".";
     }
 
     /** The condition that was not met: nothing after it was done. Null if there is none. */

@@ -59,15 +59,7 @@ public final class Placement {
 
     private static String text(Shard shard, List<String> objects) {
         String nodes = shard.nodes().stream().map(NodeId::name).collect(Collectors.joining(" "));
-        return shard.name() + " (" + nodes + ") keeps " + keys(objects);
-    }
-
-    private static String keys(List<String> keys) {
-        if (keys.isEmpty()) {
-            return "nothing";
-        }
-        String first = keys.stream().limit(KEYS_AT_MOST).collect(Collectors.joining(", "));
-        int more = keys.size() - KEYS_AT_MOST;
-        return more > 0 ? first + " and " + more + " more" : first;
+        return shard.name() + " (" + nodes + ") keeps "
+                + (objects.isEmpty() ? "nothing" : Enumerations.first(KEYS_AT_MOST, objects));
     }
 }

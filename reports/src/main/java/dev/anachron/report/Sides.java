@@ -87,9 +87,7 @@ public record Sides(long atNanos, long untilNanos, List<Side> sides) {
 
     /** Both sides if the scenario expects some availability: most partitions have another purpose. */
     public static Optional<Sides> expected(Judged judged) {
-        boolean expected = judged.variant().expectations().stream()
-                .anyMatch(one -> one.subject().equals(AVAILABILITY));
-        return expected ? of(judged) : Optional.empty();
+        return judged.variant().expects(AVAILABILITY) ? of(judged) : Optional.empty();
     }
 
     /** The sides of the longest partition that left no link between them. */

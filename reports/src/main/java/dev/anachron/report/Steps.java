@@ -166,13 +166,14 @@ public final class Steps {
                 operation.invokedNanos(),
                 operation.id(),
                 caption,
-                caption.isEmpty() ? asked(operation) + " " + result : result);
+                caption.isEmpty() ? asked(operation) + ". " + result : result);
     }
 
-    private static String asked(Operation operation) {
-        return operation.isRead()
-                ? operation.client() + " asked for " + operation.command().key() + "."
-                : operation.client() + " asked for " + operation.command().text() + ".";
+    /** {@code c1 asked for x}, or {@code c1 asked for write x=3}. */
+    public static String asked(Operation operation) {
+        Command command = operation.command();
+        return operation.client() + " asked for "
+                + (operation.isRead() ? command.key() : command.text());
     }
 
     private static String result(Operation operation) {

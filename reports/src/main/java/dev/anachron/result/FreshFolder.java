@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
@@ -43,6 +44,33 @@ final class FreshFolder implements AutoCloseable {
         this.fresh = target.resolveSibling(hidden + ".new");
         this.retired = target.resolveSibling(hidden + ".old");
         Runtime.getRuntime().addShutdownHook(cleaner);
+    }
+
+    /** Replaces the target by a folder with these files. */
+    static void writeAll(Path target, Map<String, Content> files) throws IOException {
+        try (FreshFolder fresh = new FreshFolder(target)) {
+            fresh.begin();
+            for (var file : files.entrySet()) {
+                fresh.add(file.getKey(), file.getValue());
+            }
+            fresh.swap();
+        }
+    }
+
+    /**
+     * The names in a folder that is to be replaced; none if it does not exist.
+     *
+     * @param kind what the folder is for, such as {@code result}
+     */
+    static List<String> existing(Path target, Path named, String kind)
+            throws IOException, CannotWriteException {
+        if (!Files.exists(target)) {
+            return List.of();
+        }
+        if (!Files.isDirectory(target)) {
+            throw new CannotWriteException(named + " is a file; a " + kind + " is a folder");
+        }
+        return names(target);
     }
 
     /** The names of the files in a folder, in alphabetical order. */

@@ -108,27 +108,17 @@ public record KeptTest(StoredResult expected) {
     private static void write(Path named, String scenario, SortedMap<String, Content> files)
             throws CannotWriteException {
         Path target = ResultFolder.resolved(named);
-        try (FreshFolder fresh = new FreshFolder(target)) {
+        try {
             mayReplace(named, target, scenario);
-            fresh.begin();
-            for (var file : files.entrySet()) {
-                fresh.add(file.getKey(), file.getValue());
-            }
-            fresh.swap();
+            FreshFolder.writeAll(target, files);
         } catch (IOException e) {
-            throw new CannotWriteException("cannot write " + named + ": " + ResultFolder.reason(e));
+            throw new CannotWriteException(named, e);
         }
     }
 
     private static void mayReplace(Path named, Path target, String scenario)
             throws IOException, CannotWriteException {
-        if (!Files.exists(target)) {
-            return;
-        }
-        if (!Files.isDirectory(target)) {
-            throw new CannotWriteException(named + " is a file; a test is a folder");
-        }
-        List<String> there = new ArrayList<>(FreshFolder.names(target));
+        List<String> there = new ArrayList<>(FreshFolder.existing(target, named, "test"));
         if (there.isEmpty()) {
             return;
         }

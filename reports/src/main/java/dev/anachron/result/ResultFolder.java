@@ -18,7 +18,6 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Writes the files of a result to the disk: all of them or none. They are written into a folder
@@ -53,7 +52,7 @@ public final class ResultFolder {
         try {
             result.mayReplace(folder, ours);
         } catch (IOException e) {
-            throw new CannotWriteException("cannot write " + folder + ": " + reason(e));
+            throw new CannotWriteException(folder, e);
         }
         filled(folder, result.target, files, FreshFolder::swap);
     }
@@ -96,12 +95,9 @@ public final class ResultFolder {
             return;
         }
         Path folder = Objects.requireNonNull(picture.getParent());
-        try (Stream<Path> left = Files.list(folder)) {
-            if (left.findAny().isPresent()) {
-                return;
-            }
+        if (FreshFolder.names(folder).isEmpty()) {
+            Files.delete(folder);
         }
-        Files.delete(folder);
     }
 
     private interface Step {
@@ -115,10 +111,9 @@ public final class ResultFolder {
             putAll(files, fresh);
             last.with(fresh);
         } catch (IOException e) {
-            throw new CannotWriteException("cannot write " + named + ": " + reason(e));
+            throw new CannotWriteException(named, e);
         } catch (UncheckedIOException e) {
-            throw new CannotWriteException(
-                    "cannot write " + named + ": " + reason(Objects.requireNonNull(e.getCause())));
+            throw new CannotWriteException(named, Objects.requireNonNull(e.getCause()));
         }
     }
 
@@ -167,7 +162,7 @@ public final class ResultFolder {
             result.mayReplace(folder, ours);
             result.mayWrite(folder);
         } catch (IOException e) {
-            throw new CannotWriteException("cannot write " + folder + ": " + reason(e));
+            throw new CannotWriteException(folder, e);
         }
     }
 
@@ -186,26 +181,18 @@ public final class ResultFolder {
                     ? folder.toRealPath()
                     : folder.toAbsolutePath().normalize();
             if (path.getFileName() == null) {
-                throw new CannotWriteException("cannot write " + folder + ": not a folder's name");
+                throw new CannotWriteException(folder, "not a folder's name");
             }
             return path;
         } catch (IOException e) {
-            throw new CannotWriteException("cannot write " + folder + ": " + reason(e));
+            throw new CannotWriteException(folder, e);
         }
     }
 
     private void mayReplace(Path named, Replaceable ours) throws IOException, CannotWriteException {
-        if (!Files.exists(target)) {
-            return;
+        if (!FreshFolder.existing(target, named, "result").isEmpty()) {
+            holdsOnly(ours.in(target), "", named);
         }
-        if (!Files.isDirectory(target)) {
-            throw new CannotWriteException(named + " is a file; a result is a folder");
-        }
-        List<String> names = FreshFolder.names(target);
-        if (names.isEmpty()) {
-            return;
-        }
-        holdsOnly(ours.in(target), "", named);
     }
 
     private static List<String> ofResult(Path target, Path named, String scenario)
@@ -242,7 +229,7 @@ public final class ResultFolder {
         Path above = nearest(target);
         if (!(Files.isDirectory(above) && Files.isWritable(above))) {
             String why = Files.isDirectory(above) ? "no permission for " : "not a folder: ";
-            throw new CannotWriteException("cannot write " + named + ": " + why + above);
+            throw new CannotWriteException(named, why + above);
         }
     }
 

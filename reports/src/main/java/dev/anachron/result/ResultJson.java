@@ -7,8 +7,8 @@ import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.codec.json.JsonValue;
 import dev.anachron.engine.Run;
-import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
+import dev.anachron.page.Findings;
 import dev.anachron.page.Subject;
 import dev.anachron.page.VariantHeadline;
 import dev.anachron.picture.view.chart.Quantiles;
@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,8 @@ public final class ResultJson {
                     shown.put("style", mark.style());
                     shown.put(
                             "size",
-                            Digits.rounded(measure(judged, subject.name()), SHARE_DECIMALS));
+                            Digits.rounded(
+                                    Findings.number(judged, subject.name()), SHARE_DECIMALS));
                     node.set("mark", shown);
                     return node;
                 })
@@ -78,8 +80,7 @@ public final class ResultJson {
                         Stream.of(subject.name()),
                         judged.expectations().stream()
                                 .map(met -> met.expectation().subject()))
-                .filter(name -> judged.findings().stream()
-                        .anyMatch(finding -> finding.checker().equals(name)))
+                .filter(name -> Findings.named(judged, name).isPresent())
                 .findFirst()
                 .orElse("linearizable");
     }
@@ -110,11 +111,13 @@ public final class ResultJson {
         node.put("events", run.events());
         node.put("simulatedMillis", Digits.millis(run.simulatedNanos()));
         node.put("vacuous", !judged.vacuity().isEmpty());
-        node.set("operations", operations(run.history()));
+        node.set("operations", outcomes(run.history()::count));
         node.set("verdicts", verdicts(judged.findings()));
         node.set("latencyMillis", latency(judged));
         node.set("stalenessMillis", staleness(judged));
-        node.put("availability", Digits.rounded(measure(judged, "availability"), SHARE_DECIMALS));
+        node.put(
+                "availability",
+                Digits.rounded(Findings.number(judged, "availability"), SHARE_DECIMALS));
         node.set("messages", messages(judged));
         node.set("faults", faults(run));
         node.set("expectations", expectations(judged));
@@ -279,11 +282,11 @@ public final class ResultJson {
         return node;
     }
 
-    static JsonObject operations(History history) {
+    static JsonObject outcomes(ToLongFunction<Outcome> count) {
         JsonObject node = new JsonObject();
-        node.put("invoked", history.operations().size());
+        node.put("invoked", Stream.of(Outcome.values()).mapToLong(count).sum());
         for (Outcome outcome : Outcome.values()) {
-            node.put(outcome.text(), history.count(outcome));
+            node.put(outcome.text(), count.applyAsLong(outcome));
         }
         return node;
     }
@@ -326,7 +329,7 @@ public final class ResultJson {
 
     private static JsonObject staleness(Judged judged) {
         JsonObject node = new JsonObject();
-        double stale = measure(judged, "stale-reads");
+        double stale = Findings.number(judged, "stale-reads");
         node.put("staleReads", Digits.rounded(stale, 0));
         for (String point : List.of("p50", "p99", "max")) {
             // the keys describe stale reads, so they have no value without one
@@ -341,7 +344,9 @@ public final class ResultJson {
         node.put("sent", messages.sent());
         node.put("delivered", messages.delivered());
         node.put("dropped", messages.dropped());
-        node.put("perOperation", Digits.rounded(measure(judged, "messages-per-operation"), 3));
+        node.put(
+                "perOperation",
+                Digits.rounded(Findings.number(judged, "messages-per-operation"), 3));
         return node;
     }
 
@@ -373,14 +378,6 @@ public final class ResultJson {
     }
 
     private static @Nullable BigDecimal millis(Judged judged, String measure) {
-        return Digits.rounded(measure(judged, measure), MILLIS_DECIMALS);
-    }
-
-    private static double measure(Judged judged, String name) {
-        return judged.measures().stream()
-                .filter(measured -> measured.measure().equals(name))
-                .mapToDouble(Judged.Measured::value)
-                .findFirst()
-                .orElse(Double.NaN);
+        return Digits.rounded(Findings.number(judged, measure), MILLIS_DECIMALS);
     }
 }

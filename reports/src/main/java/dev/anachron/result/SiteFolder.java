@@ -44,20 +44,13 @@ public final class SiteFolder implements AutoCloseable {
             fresh.begin();
             return new SiteFolder(named, fresh);
         } catch (IOException e) {
-            throw new CannotWriteException("cannot write " + named + ": " + ResultFolder.reason(e));
+            throw new CannotWriteException(named, e);
         }
     }
 
     private static void mayReplace(Path named, Path target)
             throws IOException, CannotWriteException {
-        if (!Files.exists(target)) {
-            return;
-        }
-        if (!Files.isDirectory(target)) {
-            throw new CannotWriteException(named + " is a file; a site is a folder");
-        }
-        List<String> there = FreshFolder.names(target);
-        if (there.isEmpty()) {
+        if (FreshFolder.existing(target, named, "site").isEmpty()) {
             return;
         }
         List<String> ours = marked(target);
@@ -105,7 +98,7 @@ public final class SiteFolder implements AutoCloseable {
             fresh.add(name, content);
             files.add(name);
         } catch (IOException e) {
-            throw new CannotWriteException("cannot write " + named + ": " + ResultFolder.reason(e));
+            throw new CannotWriteException(named, e);
         }
     }
 
@@ -119,7 +112,7 @@ public final class SiteFolder implements AutoCloseable {
         try {
             fresh.swap();
         } catch (IOException e) {
-            throw new CannotWriteException("cannot write " + named + ": " + ResultFolder.reason(e));
+            throw new CannotWriteException(named, e);
         }
     }
 

@@ -55,18 +55,9 @@ public record StoredResult(
             SortedMap<String, String> verdicts,
             SortedSet<String> untested,
             SortedMap<String, String> numbers) {
-        /** A variant without expectations about numbers. */
-        public Variant(
-                String name,
-                String traceHash,
-                SortedMap<String, String> verdicts,
-                SortedSet<String> untested) {
-            this(name, traceHash, verdicts, untested, new TreeMap<>());
-        }
-
-        /** A variant whose promises were all tested. */
+        /** A variant whose promises were all tested, without expectations about numbers. */
         public Variant(String name, String traceHash, SortedMap<String, String> verdicts) {
-            this(name, traceHash, verdicts, new TreeSet<>());
+            this(name, traceHash, verdicts, new TreeSet<>(), new TreeMap<>());
         }
 
         /**

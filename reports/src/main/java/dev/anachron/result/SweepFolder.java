@@ -18,7 +18,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -80,7 +79,7 @@ public final class SweepFolder implements AutoCloseable {
             throw e;
         } catch (IOException e) {
             folder.close();
-            throw folder.cannot(e);
+            throw new CannotWriteException(named, e);
         }
     }
 
@@ -114,13 +113,7 @@ public final class SweepFolder implements AutoCloseable {
     }
 
     private void mayBegin(boolean resume) throws IOException, CannotWriteException {
-        if (Files.exists(target) && !Files.isDirectory(target)) {
-            throw new CannotWriteException(named + " is a file; a sweep is a folder");
-        }
-        if (!Files.exists(target)) {
-            return;
-        }
-        for (String name : FreshFolder.names(target)) {
+        for (String name : FreshFolder.existing(target, named, "sweep")) {
             if (!OURS.contains(name)) {
                 throw new CannotWriteException(named + " holds '" + name
                         + "', which is no part of a sweep; choose another --out");
@@ -259,9 +252,7 @@ public final class SweepFolder implements AutoCloseable {
 
     /** Whether a run is that of the next cell, for the same seed as those before. */
     private boolean follows(RunLine run, List<RunLine> before) {
-        Cell cell = design.cells().get(before.size());
-        return run.variant().equals(cell.variant())
-                && run.sets().equals(cell.sets())
+        return design.cells().get(before.size()).has(run)
                 && (before.isEmpty() || before.get(0).seed() == run.seed());
     }
 
@@ -310,7 +301,7 @@ public final class SweepFolder implements AutoCloseable {
         try {
             return StoredSweep.Lines.of(file(design.cells().indexOf(cell)));
         } catch (IOException e) {
-            throw cannot(e);
+            throw new CannotWriteException(named, e);
         }
     }
 
@@ -320,20 +311,17 @@ public final class SweepFolder implements AutoCloseable {
      * @param files the files besides {@code sweep.jsonl}
      */
     public void finish(SortedMap<String, Content> files) throws CannotWriteException {
-        try (FreshFolder fresh = new FreshFolder(target)) {
-            closeWriters();
-            fresh.begin();
-            fresh.add(LINES, out -> {
-                for (int cell = 0; cell < design.cells().size(); cell++) {
-                    Files.copy(file(cell), out);
-                }
-            });
-            for (var file : files.entrySet()) {
-                fresh.add(file.getKey(), file.getValue());
+        SortedMap<String, Content> all = new TreeMap<>(files);
+        all.put(LINES, out -> {
+            for (int cell = 0; cell < design.cells().size(); cell++) {
+                Files.copy(file(cell), out);
             }
-            fresh.swap();
+        });
+        try {
+            closeWriters();
+            FreshFolder.writeAll(target, all);
         } catch (IOException e) {
-            throw cannot(e);
+            throw new CannotWriteException(named, e);
         }
     }
 
@@ -356,18 +344,13 @@ public final class SweepFolder implements AutoCloseable {
         }
     }
 
-    private CannotWriteException cannot(IOException e) {
-        return new CannotWriteException(
-                "cannot write " + named + ": " + Objects.requireNonNull(ResultFolder.reason(e)));
-    }
-
     /** Keeps the unfinished runs. */
     @Override
     public void close() throws CannotWriteException {
         try {
             closeWriters();
         } catch (IOException e) {
-            throw cannot(e);
+            throw new CannotWriteException(named, e);
         }
     }
 }

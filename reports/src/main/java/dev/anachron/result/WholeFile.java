@@ -35,13 +35,13 @@ public final class WholeFile {
             }
             WholeFile file = new WholeFile(named, behindLinks(named));
             if (Files.isDirectory(file.target)) {
-                throw file.refused("it is a folder");
+                throw new CannotWriteException(named, "it is a folder");
             }
             file.mayNotBeInAResult();
             file.mayHaveItsFolder();
             return file;
         } catch (IOException e) {
-            throw new CannotWriteException("cannot write " + named + ": " + ResultFolder.reason(e));
+            throw new CannotWriteException(named, e);
         }
     }
 
@@ -76,10 +76,10 @@ public final class WholeFile {
             above = above.getParent();
         }
         if (above != null && !Files.isDirectory(above)) {
-            throw refused(above + " is a file, and no folder");
+            throw new CannotWriteException(named, above + " is a file, and no folder");
         }
         if (above != null && !Files.isWritable(above)) {
-            throw refused("you may not write in " + above);
+            throw new CannotWriteException(named, "you may not write in " + above);
         }
     }
 
@@ -92,7 +92,8 @@ public final class WholeFile {
         above = above == null ? null : above.toRealPath();
         while (above != null) {
             if (isResult(above)) {
-                throw refused(above + " is a result, which only a run writes");
+                throw new CannotWriteException(
+                        named, above + " is a result, which only a run writes");
             }
             above = above.getParent();
         }
@@ -110,10 +111,6 @@ public final class WholeFile {
         }
     }
 
-    private CannotWriteException refused(String why) {
-        return new CannotWriteException("cannot write " + named + ": " + why);
-    }
-
     /** Writes a file beside the target, and then replaces the target by it. */
     public void write(Content content) throws CannotWriteException {
         try {
@@ -125,7 +122,7 @@ public final class WholeFile {
                 replace(content);
             }
         } catch (IOException e) {
-            throw refused(ResultFolder.reason(e));
+            throw new CannotWriteException(named, e);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.anachron.sweep;
 
 /** Computes mean and deviation of numbers one by one, after B. P. Welford (1962). */
-final class Moments {
+public final class Moments {
     /** 95 % of a normal distribution are within this many standard deviations of the mean. */
     static final double DEVIATIONS = 1.959963984540054;
 
@@ -16,12 +16,12 @@ final class Moments {
         squares += off * (number - mean);
     }
 
-    long count() {
+    public long count() {
         return count;
     }
 
     /** The mean; {@code NaN} without numbers. */
-    double mean() {
+    public double mean() {
         return count == 0 ? Double.NaN : mean;
     }
 
@@ -31,7 +31,7 @@ final class Moments {
     }
 
     /** Half the width of the mean's 95 % interval; {@code NaN} with fewer than two numbers. */
-    double half() {
+    public double half() {
         return DEVIATIONS * deviation() / Math.sqrt((double) count);
     }
 }

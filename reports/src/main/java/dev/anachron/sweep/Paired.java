@@ -14,30 +14,9 @@ import java.util.TreeMap;
 public final class Paired {
     private final Cell base;
     private final Cell other;
-    private final SortedMap<String, Difference> measures = new TreeMap<>();
+    private final SortedMap<String, Moments> measures = new TreeMap<>();
     private final SortedMap<String, Split> promises = new TreeMap<>();
     private long pairs;
-
-    /**
-     * The difference of a number between the other cell and the base, over the pairs that have
-     * both.
-     */
-    public static final class Difference {
-        private final Moments moments = new Moments();
-
-        public long count() {
-            return moments.count();
-        }
-
-        public double mean() {
-            return moments.mean();
-        }
-
-        /** Half the width of the mean's 95 % interval; {@code NaN} with fewer than two pairs. */
-        public double half() {
-            return moments.half();
-        }
-    }
 
     /** The numbers of seeds with which only one cell broke a promise. */
     public static final class Split {
@@ -81,9 +60,7 @@ public final class Paired {
         one.measures().forEach((name, number) -> {
             Double its = two.measures().get(name);
             if (its != null && Double.isFinite(its - number)) {
-                measures.computeIfAbsent(name, unused -> new Difference())
-                        .moments
-                        .add(its - number);
+                measures.computeIfAbsent(name, unused -> new Moments()).add(its - number);
             }
         });
         for (String promise : one.violated()) {
@@ -115,7 +92,8 @@ public final class Paired {
         return pairs;
     }
 
-    public SortedMap<String, Difference> measures() {
+    /** By measure, the differences between the other cell and the base, over the pairs that have both. */
+    public SortedMap<String, Moments> measures() {
         return Collections.unmodifiableSortedMap(measures);
     }
 

@@ -49,6 +49,7 @@ public record ReadHistory(
 
     /** The same file with another form of its history. */
     public ReadHistory with(History other) {
-        return new ReadHistory(file, format, type, versioned, remark, other, lines, kept, order, notes, faults);
+        return new ReadHistory(
+                file, format, type, versioned, remark, other, lines, kept, order, notes, faults);
     }
 }

@@ -96,11 +96,11 @@ public final class ClientJudgement {
     private static List<Finding> findings(History history) {
         if (IsolationChecker.judges(history)) {
             Dossier dossier = Dossier.ofClients(history);
-            return Checkers.TRANSACTIONS.stream()
-                    .filter(checker -> checker.concerns(history))
-                    .map(checker ->
-                            new Finding(checker.name(), checker.promise(), checker.judge(dossier)))
-                    .toList();
+            return Judgement.findings(
+                    Checkers.TRANSACTIONS.stream()
+                            .filter(one -> one.concerns(history))
+                            .toList(),
+                    one -> one.judge(dossier));
         }
         List<Finding> findings = new ArrayList<>(HistoryJudgement.of(history, List.of(), null));
         NothingLost kept = history.circumstances().finalReadsNanos() == SimTime.NEVER

@@ -57,8 +57,8 @@ public final class Embedded {
         request.put("file", file(source));
         request.put("version", version);
         request.put("seed", Long.toString(seed));
-        addAll(request.putArray("sets"), overrides.sets());
-        addAll(request.putArray("variants"), overrides.variants());
+        overrides.sets().forEach(request.putArray("sets")::add);
+        overrides.variants().forEach(request.putArray("variants")::add);
         request.put(
                 "yaml", editing ? ScenarioLoader.alone(source) : ScenarioLoader.forReaders(source));
         request.set("knobs", knobs(ScenarioLoader.knobs(source, overrides)));
@@ -82,7 +82,7 @@ public final class Embedded {
             JsonObject one = all.addObject();
             one.put("task", exercise.task());
             one.put("hint", exercise.hint());
-            addAll(one.putArray("change"), exercise.change());
+            exercise.change().forEach(one.putArray("change")::add);
             JsonArray settings = one.putArray("settings");
             for (AllowedSetting allowed : AllowedSetting.of(exercise, setup)) {
                 JsonObject setting = settings.addObject();
@@ -122,13 +122,9 @@ public final class Embedded {
             one.put("label", knob.label());
             one.put("unit", knob.unit());
             one.put("value", knob.value());
-            addAll(one.putArray("values"), knob.values());
+            knob.values().forEach(one.putArray("values")::add);
             one.put("scale", knob.scale());
         }
         return all;
-    }
-
-    private static void addAll(JsonArray array, List<String> values) {
-        values.forEach(array::add);
     }
 }

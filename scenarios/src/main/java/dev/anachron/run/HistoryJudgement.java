@@ -12,11 +12,13 @@ import dev.anachron.histories.KnownOrder;
 import dev.anachron.histories.ReadHistory;
 import dev.anachron.history.History;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.OverallVerdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +40,27 @@ public final class HistoryJudgement {
 
     /** The names of those checkers, in the order of the catalogue. */
     public static List<String> levels() {
-        return Stream.concat(checkers().stream().map(Checker::name), Stream.of(NothingLost.NAME))
+        return Stream.concat(
+                        checkers(List.of()).stream().map(Checker::name),
+                        Stream.of(NothingLost.NAME))
                 .toList();
     }
 
-    private static List<Checker> checkers() {
-        return Checkers.ALL.stream().filter(checker -> !checker.needsTrace()).toList();
+    /** Those with these names; all for none. */
+    private static List<Checker> checkers(List<String> levels) {
+        return Checkers.ALL.stream()
+                .filter(checker -> !checker.needsTrace())
+                .filter(checker -> levels.isEmpty() || levels.contains(checker.name()))
+                .toList();
+    }
+
+    private static Map<String, Verdict> verdicts(
+            History history, Predicate<String> needed, @Nullable Long budget) {
+        List<Checker> checkers = checkers(List.of()).stream()
+                .filter(checker -> needed.test(checker.name()))
+                .map(checker -> budget == null ? checker : checker.within(budget))
+                .toList();
+        return CheckerRunner.judge(checkers, Dossier.of(history));
     }
 
     /**
@@ -81,47 +98,28 @@ public final class HistoryJudgement {
      * @param budget the budget of each search; null for the default
      */
     public static List<Finding> of(History history, List<String> levels, @Nullable Long budget) {
-        List<Checker> needed = checkers().stream()
-                .filter(checker -> levels.isEmpty()
-                        || levels.contains(checker.name())
-                        || Lattice.related(levels).contains(checker.name()))
-                .map(checker -> budget == null ? checker : checker.within(budget))
-                .toList();
-        Map<String, Verdict> verdicts = CheckerRunner.judge(needed, Dossier.of(history));
-        return needed.stream()
-                .filter(checker -> levels.isEmpty() || levels.contains(checker.name()))
-                .map(checker -> new Finding(
-                        checker.name(),
-                        checker.promise(),
-                        Objects.requireNonNull(verdicts.get(checker.name()))))
-                .toList();
+        Predicate<String> needed = name -> levels.isEmpty()
+                || levels.contains(name)
+                || Lattice.related(levels).contains(name);
+        Map<String, Verdict> verdicts = verdicts(history, needed, budget);
+        return Judgement.findings(
+                checkers(levels), one -> Objects.requireNonNull(verdicts.get(one.name())));
     }
 
     /** Judges a history that lacks real time or processes. A model that needs them can only be violated. */
     private static List<Finding> withoutOrder(
             ReadHistory read, List<String> levels, @Nullable Long budget) {
         KnownOrder order = read.order();
-        List<Checker> possible = checkers().stream()
-                .filter(checker -> order.realTime() || ofProcesses(checker.name()))
-                .map(checker -> budget == null ? checker : checker.within(budget))
-                .toList();
         boolean tooMany =
                 !order.processes() && read.history().operations().size() > MOST_WITHOUT_PROCESSES;
-        Map<String, Verdict> judged = new LinkedHashMap<>(CheckerRunner.judge(
-                possible.stream()
-                        .filter(checker -> !tooMany || !ofProcesses(checker.name()))
-                        .toList(),
-                Dossier.of(read.history())));
-        possible.forEach(checker ->
-                judged.putIfAbsent(checker.name(), Verdict.unknown(KnownOrder.NO_PROCESSES)));
+        Map<String, Verdict> judged = new LinkedHashMap<>(verdicts(
+                read.history(), name -> ofProcesses(name) ? !tooMany : order.realTime(), budget));
+        levels().stream()
+                .filter(HistoryJudgement::ofProcesses)
+                .forEach(
+                        name -> judged.putIfAbsent(name, Verdict.unknown(KnownOrder.NO_PROCESSES)));
         Map<String, Verdict> verdicts = CheckerRunner.closed(judged);
-        return checkers().stream()
-                .filter(checker -> levels.isEmpty() || levels.contains(checker.name()))
-                .map(checker -> new Finding(
-                        checker.name(),
-                        checker.promise(),
-                        certain(checker.name(), verdicts, order)))
-                .toList();
+        return Judgement.findings(checkers(levels), one -> certain(one.name(), verdicts, order));
     }
 
     /** Whether a model is about the order of each process, and not about real time. */
@@ -179,6 +177,6 @@ public final class HistoryJudgement {
     }
 
     public static Status worst(List<Finding> findings) {
-        return findings.stream().map(Finding::status).max(Status::compareTo).orElse(Status.UNKNOWN);
+        return OverallVerdict.of(findings).status();
     }
 }

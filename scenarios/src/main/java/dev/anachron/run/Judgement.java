@@ -13,6 +13,8 @@ import dev.anachron.check.measure.FreshReads;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.engine.Run;
+import dev.anachron.page.Badge;
+import dev.anachron.page.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
@@ -119,17 +121,13 @@ public final class Judgement {
         Variant variant = simulated.variant();
         List<Checker> checkers = new ArrayList<>(ofOperations(simulated));
         if (variant.setup().cluster().work().exceptionsCrash()
-                || expects(variant, NoExceptions.NAME)) {
+                || variant.expects(NoExceptions.NAME)) {
             checkers.add(Checkers.NO_EXCEPTIONS);
         }
-        if (hasStorm(simulated) || expects(variant, Storm.PROMISE)) {
+        if (hasStorm(simulated) || variant.expects(Storm.PROMISE)) {
             checkers.add(NoStorms.CHECKER);
         }
         return checkers;
-    }
-
-    private static boolean expects(Variant variant, String subject) {
-        return variant.expectations().stream().anyMatch(one -> one.subject().equals(subject));
     }
 
     private static boolean hasStorm(Simulated simulated) {
@@ -139,17 +137,14 @@ public final class Judgement {
     /** A storm fails a run unless the scenario expects it. */
     private static Stream<Expectation> expectations(Simulated simulated) {
         Stream<Expectation> written = simulated.variant().expectations().stream();
-        return hasStorm(simulated) && !expects(simulated.variant(), Storm.PROMISE)
+        return hasStorm(simulated) && !simulated.variant().expects(Storm.PROMISE)
                 ? Stream.concat(Stream.of(NoStorms.EXPECTED), written)
                 : written;
     }
 
     private static List<Checker> ofOperations(Simulated simulated) {
         Cluster cluster = simulated.variant().setup().cluster();
-        List<String> asked = simulated.variant().expectations().stream()
-                .map(Expectation::subject)
-                .toList();
-        Predicate<Checker> isAsked = checker -> asked.contains(checker.name());
+        Predicate<Checker> isAsked = checker -> simulated.variant().expects(checker.name());
         Predicate<Checker> applies =
                 isAsked.or(checker -> checker.concerns(simulated.run().history()));
         if (cluster.transactions()) {
@@ -181,9 +176,7 @@ public final class Judgement {
 
     /** Whether a checker could not decide the expectation. */
     public static boolean undecided(Judged judged, Met met) {
-        return judged.findings().stream()
-                .filter(finding -> finding.checker().equals(met.expectation().subject()))
-                .anyMatch(finding -> finding.verdict().status() == Verdict.Status.UNKNOWN);
+        return Findings.is(judged, met.expectation().subject(), Verdict.Status.UNKNOWN);
     }
 
     public Judged judge(Simulated simulated) {
@@ -196,11 +189,8 @@ public final class Judgement {
         Dossier dossier = new Dossier(run.history(), run.trace());
         List<Checker> sitting = checkers.apply(simulated);
         Map<String, Verdict> verdicts = NoStorms.qualified(court.apply(sitting, dossier), dossier);
-        List<Finding> findings = new ArrayList<>();
-        for (Checker checker : sitting) {
-            Verdict verdict = Objects.requireNonNull(verdicts.get(checker.name()));
-            findings.add(new Finding(checker.name(), checker.promise(), verdict));
-        }
+        List<Finding> findings =
+                findings(sitting, checker -> Objects.requireNonNull(verdicts.get(checker.name())));
         List<Measured> numbers = new ArrayList<>();
         for (int i = 0; i < measures.size(); i++) {
             numbers.add(names.get(i).with(measures.get(i).measure(dossier)));
@@ -226,6 +216,12 @@ public final class Judgement {
                 expectations,
                 null,
                 Odds.UNKNOWN);
+    }
+
+    static List<Finding> findings(List<Checker> checkers, Function<Checker, Verdict> verdict) {
+        return checkers.stream()
+                .map(one -> new Finding(one.name(), one.promise(), verdict.apply(one)))
+                .toList();
     }
 
     private static Measured named(Measure measure) {
@@ -271,11 +267,7 @@ public final class Judgement {
 
     /** The verdict in the words of {@code expect}. */
     public static String word(Verdict.Status status) {
-        return switch (status) {
-            case VALID -> "holds";
-            case INVALID -> "violated";
-            case UNKNOWN -> "undecided";
-        };
+        return Badge.of(status).word();
     }
 
     /**
@@ -329,10 +321,6 @@ public final class Judgement {
     }
 
     private static String unit(Judged judged, String measure) {
-        return judged.measures().stream()
-                .filter(measured -> measured.measure().equals(measure))
-                .map(Measured::unit)
-                .findFirst()
-                .orElse("");
+        return Findings.measured(judged, measure).map(Measured::unit).orElse("");
     }
 }

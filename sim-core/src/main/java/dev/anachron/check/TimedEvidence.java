@@ -1,8 +1,8 @@
 package dev.anachron.check;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.Operation;
-import dev.anachron.base.SimTime;
 import dev.anachron.history.OperationWords;
 
 /** An operation with its interval, as a piece of a proof. */
@@ -13,7 +13,10 @@ public final class TimedEvidence {
     public static Evidence of(Operation operation, OperationWords words) {
         long invoked = operation.invokedNanos();
         long returned = operation.returnedNanos();
-        return new Evidence(operation.id(), operation.ok() && !operation.isRead() ? returned : invoked,
-                words.text(operation) + ", from " + SimTime.moment(invoked, returned) + " to " + SimTime.moment(returned, invoked));
+        return new Evidence(
+                operation.id(),
+                operation.ok() && !operation.isRead() ? returned : invoked,
+                words.text(operation) + ", from " + SimTime.moment(invoked, returned) + " to "
+                        + SimTime.moment(returned, invoked));
     }
 }

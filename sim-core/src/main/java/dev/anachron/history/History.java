@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * @param circumstances other properties of the run that checkers need
  * @param words how proofs name the operations
  */
-public record History(List<Operation> operations, Circumstances circumstances, OperationWords words) {
+public record History(
+        List<Operation> operations, Circumstances circumstances, OperationWords words) {
     public History {
         operations = Series.copyOf(operations);
     }

@@ -1,8 +1,7 @@
 package dev.anachron.scenario;
 
-import java.util.Locale;
-
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A question, and the set-ups that answer it.
@@ -109,6 +108,11 @@ public record Scenario(
             expectations = List.copyOf(expectations);
             published = List.copyOf(published);
             captions = List.copyOf(captions);
+        }
+
+        /** Whether an expectation is about this promise or measure. */
+        public boolean expects(String subject) {
+            return expectations.stream().anyMatch(one -> one.subject().equals(subject));
         }
     }
 }

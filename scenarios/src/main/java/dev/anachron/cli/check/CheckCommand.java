@@ -16,6 +16,7 @@ import dev.anachron.histories.file.Rereadable;
 import dev.anachron.histories.file.StoredTransactions;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.histories.file.TransactionFile.Single;
+import dev.anachron.report.HistoryReport;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.DamagedResultException;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -137,7 +139,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
 
-    /** What was passed over before the history was read. */
+    /** Sentences about what was passed over, and how the history was understood. */
     private final List<String> notes = new ArrayList<>();
 
     @Override
@@ -159,52 +161,69 @@ public final class CheckCommand implements Callable<Integer> {
         }
         Rereadable content = new Rereadable(file);
         ReadTransactions transactions = transactions(file, content, as);
-        if (transactions != null) {
-            return judged(transactions, terminal);
-        }
-        ReadHistory read = FileWords.appliedTo(HistoryFile.read(content, as));
+        return conclude(
+                transactions != null
+                        ? judged(transactions, terminal)
+                        : judged(FileWords.appliedTo(HistoryFile.read(content, as)), terminal),
+                terminal);
+    }
+
+    /** The verdicts on a file of operations or of transactions, with the three ways to show them. */
+    private record JudgedFile(
+            List<Finding> findings,
+            List<Finding> deciding,
+            HistoryJson json,
+            Supplier<VerdictText> text,
+            Supplier<FileReport> report) {}
+
+    private JudgedFile judged(ReadHistory read, Terminal terminal) {
         levels.forEach(this::ofSingleOperations);
-        
+        notes.addAll(read.notes());
         List<Finding> findings = HistoryJudgement.of(read, levels, budget).stream()
                 .map(new Hints(read)::addedTo)
                 .toList();
-        List<Finding> deciding = HistoryJudgement.deciding(findings, levels);
+        return new JudgedFile(
+                findings,
+                HistoryJudgement.deciding(findings, levels),
+                new HistoryJson(
+                        read.format().text(), read.type().text(), "operations", read.told()::count),
+                () -> new VerdictText(terminal, read),
+                () -> FileReport.of(read, notes, new FileWords(read.type())::label));
+    }
+
+    /** Shows the verdicts, and returns the exit code. */
+    private int conclude(JudgedFile judged, Terminal terminal) throws CannotWriteException {
         if (json) {
             terminal.out()
-                    .print(HistoryJson.text(
-                            Version.text(),
-                            history.toString(),
-                            read.format().text(),
-                            read.type().text(),
-                            read.told(),
-                            findings,
-                            notes(read.notes())));
+                    .print(judged.json()
+                            .text(Version.text(), history.toString(), judged.findings(), notes));
         } else {
-            new VerdictText(terminal, read).print(notes(read.notes()), findings, deciding);
+            judged.text().get().print(notes, judged.findings(), judged.deciding());
         }
         if (out != null) {
-            report(FileReport.of(read, notes(read.notes()), new FileWords(read.type())::label), findings, deciding, out);
+            report(judged, out, terminal);
         }
-        return code(deciding);
+        return switch (HistoryJudgement.worst(judged.deciding())) {
+            case VALID -> Exit.OK;
+            case INVALID -> Exit.NOT_MET;
+            case UNKNOWN -> Exit.UNDECIDED;
+        };
     }
 
     private String name() {
         return Objects.toString(history.toAbsolutePath().normalize().getFileName(), "history");
     }
 
-    private void report(
-            FileReport content, List<Finding> findings, List<Finding> deciding, Path folder)
+    private void report(JudgedFile judged, Path folder, Terminal terminal)
             throws CannotWriteException {
-        Terminal terminal = Terminal.of(spec.commandLine());
         terminal.out().flush();
         String command = spec.root().commandLine().getParseResult().originalArgs().stream()
                 .map(Shell::quoted)
                 .collect(Collectors.joining(" ", "anachron ", ""));
-        HistoryFolder.write(
-                folder,
-                name(),
-                HistoryFolder.files(
-                        content.with(name(), findings, deciding, Version.text(), command)));
+        HistoryReport report = judged.report()
+                .get()
+                .with(name(), judged.findings(), judged.deciding(), Version.text(), command);
+        HistoryFolder.write(folder, name(), HistoryFolder.files(report));
         Path page = folder.resolve(ResultFiles.PAGE);
         if (!json) {
             terminal.out().println();
@@ -266,7 +285,7 @@ public final class CheckCommand implements Callable<Integer> {
                 : TransactionFile.read(content, as, workload, single);
     }
 
-    private int judged(ReadTransactions read, Terminal terminal) throws CannotWriteException {
+    private JudgedFile judged(ReadTransactions read, Terminal terminal) {
         List<String> possible = TransactionJudgement.levels(read.workload());
         List<String> asked = new ArrayList<>();
         for (String name : levels) {
@@ -282,24 +301,17 @@ public final class CheckCommand implements Callable<Integer> {
             asked.add(level);
         }
         List<Finding> findings = TransactionJudgement.of(read, asked, budget);
-        List<Finding> deciding = TransactionJudgement.deciding(read.order(), findings, asked);
-        if (json) {
-            terminal.out()
-                    .print(HistoryJson.text(
-                            Version.text(),
-                            history.toString(),
-                            read.format().text(),
-                            read.workload().text(),
-                            read.transactions(),
-                            findings,
-                            notes(read.notes())));
-        } else {
-            new VerdictText(terminal, read).print(notes(read.notes()), findings, deciding);
-        }
-        if (out != null) {
-            report(FileReport.of(read, notes(read.notes())), findings, deciding, out);
-        }
-        return code(deciding);
+        notes.addAll(read.notes());
+        return new JudgedFile(
+                findings,
+                TransactionJudgement.deciding(read.order(), findings, asked),
+                new HistoryJson(
+                        read.format().text(),
+                        read.workload().text(),
+                        "transactions",
+                        read.transactions()::count),
+                () -> new VerdictText(terminal, read),
+                () -> FileReport.of(read, notes));
     }
 
     private HistoryFile.As as() {
@@ -324,10 +336,6 @@ public final class CheckCommand implements Callable<Integer> {
                         .orElse(ObjectType.AUTO),
                 initial,
                 timeUnit == null ? null : TimeUnit.of(timeUnit));
-    }
-
-    private List<String> notes(List<String> ofFile) {
-        return Stream.concat(notes.stream(), ofFile.stream()).toList();
     }
 
     /** Names the variants that the verdict does not cover, unless the user chose one. */
@@ -408,13 +416,5 @@ public final class CheckCommand implements Callable<Integer> {
         return Files.exists(history.resolve("history.jsonl"))
                 ? null
                 : JepsenFolder.historyIn(history);
-    }
-
-    private static int code(List<Finding> deciding) {
-        return switch (HistoryJudgement.worst(deciding)) {
-            case VALID -> Exit.OK;
-            case INVALID -> Exit.NOT_MET;
-            case UNKNOWN -> Exit.UNDECIDED;
-        };
     }
 }

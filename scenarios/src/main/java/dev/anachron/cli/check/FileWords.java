@@ -1,14 +1,14 @@
 package dev.anachron.cli.check;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.histories.ObjectType;
+import dev.anachron.histories.ReadHistory;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 
-import dev.anachron.base.Command;
-import dev.anachron.history.History;
 import org.jspecify.annotations.Nullable;
-import dev.anachron.histories.ObjectType;
-import dev.anachron.history.Operation;
-import dev.anachron.histories.ReadHistory;
-import dev.anachron.base.Value;
 
 /** The words of a history's file for objects that are checked as equivalent ones. */
 record FileWords(ObjectType type) implements OperationWords {
@@ -16,13 +16,16 @@ record FileWords(ObjectType type) implements OperationWords {
     /** The same history, whose proofs will have the words of its file. */
     static ReadHistory appliedTo(ReadHistory read) {
         History history = read.history();
-        return read.with(new History(history.operations(), history.circumstances(), new FileWords(read.type())));
+        return read.with(new History(
+                history.operations(), history.circumstances(), new FileWords(read.type())));
     }
 
     @Override
     public String command(Operation operation) {
         String term = term(operation);
-        return term == null || operation.command() instanceof Command.Dequeue ? operation.command().text() : term;
+        return term == null || operation.command() instanceof Command.Dequeue
+                ? operation.command().text()
+                : term;
     }
 
     @Override
@@ -38,7 +41,9 @@ record FileWords(ObjectType type) implements OperationWords {
     /** An operation with its result, for pictures. */
     String label(Operation operation) {
         String term = term(operation);
-        return term == null ? operation.textWithoutClient() : term + failure(operation, " (refused)");
+        return term == null
+                ? operation.textWithoutClient()
+                : term + failure(operation, " (refused)");
     }
 
     /** Empty for an operation that took effect. */

@@ -3,42 +3,37 @@ package dev.anachron.cli.check;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged.Finding;
-import java.util.Comparator;
+
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Adds a hint to a violation if the history was probably interpreted in a wrong way. */
 final class Hints {
     private final ReadHistory read;
 
-    
     Hints(ReadHistory read) {
         this.read = read;
     }
 
     Finding addedTo(Finding finding) {
-Verdict verdict = finding.verdict();
-String hint = verdict.status() == Status.INVALID ? hint(verdict) : "";
-return hint.isEmpty() ? finding : new Finding(finding.checker(), finding.promise(), Verdict.invalid(verdict.reason() + hint, verdict.evidence()));
-}
-
-
-
-
+        Verdict verdict = finding.verdict();
+        String hint = verdict.status() == Status.INVALID ? hint(verdict) : "";
+        return hint.isEmpty()
+                ? finding
+                : new Finding(
+                        finding.checker(),
+                        finding.promise(),
+                        Verdict.invalid(verdict.reason() + hint, verdict.evidence()));
+    }
 
     private List<Operation> shown(Verdict verdict) {
         return verdict.evidence().stream()
@@ -47,7 +42,6 @@ return hint.isEmpty() ? finding : new Finding(finding.checker(), finding.promise
                 .toList();
     }
 
-    
     private String hint(Verdict verdict) {
         if (read.type() == ObjectType.QUEUE) {
             return " (That is for a queue that keeps its order; --model unordered-queue is for one that does"

@@ -3,6 +3,7 @@ package dev.anachron.cli.check;
 import static dev.anachron.check.register.ReadsOfRegisters.notJudged;
 import static dev.anachron.cli.terminal.Layout.padded;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
@@ -15,6 +16,7 @@ import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.VerdictColours;
 import dev.anachron.histories.Format;
 import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;
@@ -22,8 +24,10 @@ import dev.anachron.histories.file.ReadTransactions;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+import dev.anachron.page.Findings;
+import dev.anachron.report.Enumerations;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.run.HistoryJudgement;
+import dev.anachron.report.OverallVerdict;
 import dev.anachron.run.Judgement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -103,9 +108,11 @@ final class VerdictText {
             line("");
             line("Strongest that held: " + strongest(verdicts) + ".");
         }
+        // Only its reason tells what it means that this promise was kept.
         findings.stream()
-                .filter(finding -> finding.checker().equals(NothingLost.NAME))
-                .forEach(this::kept);
+                .filter(one ->
+                        one.checker().equals(NothingLost.NAME) && one.status() == Status.VALID)
+                .forEach(one -> reasons(List.of(one)));
         Map<String, List<Finding>> byReason = new LinkedHashMap<>();
         findings.stream()
                 .filter(finding -> finding.verdict().status() != Status.VALID)
@@ -119,19 +126,17 @@ final class VerdictText {
     }
 
     private String conclusion(List<Finding> deciding) {
-        Status worst = HistoryJudgement.worst(deciding);
-        List<Finding> named =
-                deciding.stream().filter(finding -> finding.status() == worst).toList();
-        String names = listed(named.stream().map(Finding::checker).toList());
-        boolean one = named.size() == 1;
-        boolean tested = named.stream().anyMatch(finding -> finding.verdict().tested());
-        return switch (worst) {
+        OverallVerdict overall = OverallVerdict.of(deciding);
+        String names = ": " + listed(overall.names());
+        boolean one = overall.names().size() == 1;
+        return switch (overall.status()) {
             case VALID ->
-                terminal.good("Valid") + ": " + names + (one ? " holds" : " hold")
-                        + (tested ? "." : ", untested.");
-            case INVALID ->
-                terminal.bad("Invalid") + ": " + names + (one ? " is" : " are") + " violated.";
-            case UNKNOWN -> terminal.doubtful("Undecided") + ": " + names + " may hold or not.";
+                terminal.good("Valid")
+                        + names
+                        + (one ? " holds" : " hold")
+                        + (overall.tested() ? "." : ", untested.");
+            case INVALID -> terminal.bad("Invalid") + names + (one ? " is" : " are") + " violated.";
+            case UNKNOWN -> terminal.doubtful("Undecided") + names + " may hold or not.";
         };
     }
 
@@ -147,16 +152,6 @@ final class VerdictText {
         return verdicts.values().stream().anyMatch(VerdictText::untested)
                 ? "none that was tested"
                 : "none";
-    }
-
-    /**
-     * Prints the promise of a store that only converges, if it was kept. Its reason tells what that
-     * means.
-     */
-    private void kept(Finding finding) {
-        if (finding.verdict().status() == Status.VALID) {
-            reasons(List.of(finding));
-        }
     }
 
     /** Whether there are several models, which are printed as a map of their relations. */
@@ -175,8 +170,8 @@ final class VerdictText {
         }
         verdicts.keySet().forEach(name -> names.putIfAbsent(name, name));
         int width = names.values().stream().mapToInt(String::length).max().orElse(0);
-        names.forEach((name, drawn) ->
-                line("  " + padded(drawn, width) + "  " + word(verdict(verdicts, name))));
+        names.forEach((name, drawn) -> line("  " + padded(drawn, width) + "  "
+                + word(Objects.requireNonNull(verdicts.get(name)))));
     }
 
     /**
@@ -206,9 +201,7 @@ final class VerdictText {
     /** Prints the violations that follow from those of weaker models. */
     private void consequences(List<Finding> findings, Map<String, Verdict> verdicts) {
         Map<String, List<String>> byCause = new LinkedHashMap<>();
-        findings.stream()
-                .filter(finding -> finding.verdict().status() == Status.INVALID)
-                .map(Finding::checker)
+        Findings.names(findings, Status.INVALID).stream()
                 .filter(name -> levels.followsFromWeaker(verdicts, name))
                 .forEach(name -> levels.brokenBelow(verdicts, name)
                         .ifPresent(
@@ -224,9 +217,7 @@ final class VerdictText {
 
     /** A list of names, shortened if it is long, since the map shows them all. */
     private static String listed(List<String> names) {
-        return names.size() <= LISTED
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, 3)) + " and " + (names.size() - 3) + " more";
+        return Enumerations.first(names.size() <= LISTED ? LISTED : 3, names);
     }
 
     private static boolean untested(Verdict verdict) {
@@ -238,20 +229,13 @@ final class VerdictText {
         return Judgement.word(verdict.status()) + ": " + verdict.reason();
     }
 
-    private static Verdict verdict(Map<String, Verdict> verdicts, String name) {
-        return Objects.requireNonNull(verdicts.get(name));
-    }
-
     private static String size(History history, ObjectType type) {
         long clients =
                 history.operations().stream().map(Operation::client).distinct().count();
         boolean oneObject = // each item and each id is an object of its own here
                 type == ObjectType.UNORDERED_QUEUE || type == ObjectType.UNIQUE_IDS;
-        return counted(history.operations().size(), "operation") + " of "
-                + Digits.grouped(clients) + (clients == 1 ? " process" : " processes")
-                + (oneObject ? "" : " on " + counted(history.keys().size(), "object")) + "; "
-                + Digits.grouped(history.count(Outcome.INFO)) + " of unknown outcome, "
-                + Digits.grouped(history.count(Outcome.FAIL)) + " failed";
+        return Counts.grouped(history.operations().size(), "operation")
+                + size(clients, oneObject ? null : history.keys().size(), history::count);
     }
 
     /** Counts the transactions of the file: those that were added have no line. */
@@ -261,33 +245,27 @@ final class VerdictText {
                 .toArray();
         long processes =
                 IntStream.of(told).map(transactions::session).distinct().count();
-        int keys = transactions.keys().size() - 1;
-        return counted(told.length, "transaction") + " of " + Digits.grouped(processes)
-                + (processes == 1 ? " process" : " processes") + " on "
-                + counted(keys, "object") + "; " + count(transactions, told, Outcome.INFO)
-                + " of unknown outcome, " + count(transactions, told, Outcome.FAIL) + " failed";
-    }
-
-    private static String count(Transactions transactions, int[] among, Outcome outcome) {
-        return Digits.grouped(IntStream.of(among)
+        ToLongFunction<Outcome> count = outcome -> IntStream.of(told)
                 .filter(one -> transactions.outcome(one) == outcome)
-                .count());
+                .count();
+        return Counts.grouped(told.length, "transaction")
+                + size(processes, transactions.keys().size() - 1, count);
     }
 
-    private static String counted(long count, String what) {
-        return Digits.grouped(count) + " " + what + (count == 1 ? "" : "s");
+    private static String size(
+            long processes, @Nullable Integer objects, ToLongFunction<Outcome> count) {
+        return " of " + Counts.grouped(processes, "process", "processes")
+                + (objects == null ? "" : " on " + Counts.grouped(objects, "object")) + "; "
+                + Digits.grouped(count.applyAsLong(Outcome.INFO)) + " of unknown outcome, "
+                + Digits.grouped(count.applyAsLong(Outcome.FAIL)) + " failed";
     }
 
     private String word(Verdict verdict) {
         if (notJudged(verdict)) {
             return terminal.faint("not judged");
         }
-        String word = Judgement.word(verdict.status());
-        return switch (verdict.status()) {
-            case VALID -> terminal.good(word) + (verdict.tested() ? "" : ", untested");
-            case INVALID -> terminal.bad(word);
-            case UNKNOWN -> terminal.doubtful(word);
-        };
+        return VerdictColours.of(terminal, verdict.status(), Judgement.word(verdict.status()))
+                + (untested(verdict) ? ", untested" : "");
     }
 
     /** Prints each reason once, with all models to which it applies. */

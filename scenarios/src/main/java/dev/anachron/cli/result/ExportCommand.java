@@ -12,7 +12,8 @@ import dev.anachron.result.Content;
 import dev.anachron.result.StoredResult;
 import dev.anachron.result.WholeFile;
 import dev.anachron.run.Runs;
-import dev.anachron.run.replay.Rerun;
+import dev.anachron.run.replay.Replay;
+import dev.anachron.scenario.Scenario;
 import dev.anachron.store.TraceStores;
 import dev.anachron.text.Nearest;
 import java.io.IOException;
@@ -71,8 +72,11 @@ public final class ExportCommand implements Callable<Integer> {
         WholeFile file = out == null ? null : WholeFile.at(out);
         try (TraceStores stores = new TraceStores(stored.folder(), TraceStores.IN_MEMORY)) {
             StoredResult.Variant wanted = stored.variant(variant);
-            Run run = Rerun.of(
-                    stored, wanted, Runs.Simulator.keeping(stores), new Headline(terminal, false));
+            Scenario scenario = Replay.load(stored, List.of(wanted.name())).scenario();
+            Headline progress = new Headline(terminal, false);
+            Run run = Runs.simulate(scenario, Runs.Simulator.keeping(stores), progress)
+                    .get(0)
+                    .run();
             if (!run.trace().hash().equals(wanted.traceHash())) {
                 terminal.err()
                         .println("anachron: warning: Anachron " + stored.version()

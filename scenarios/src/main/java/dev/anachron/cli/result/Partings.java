@@ -1,5 +1,6 @@
 package dev.anachron.cli.result;
 
+import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.TraceLine;
 import dev.anachron.run.replay.TraceDivergence;
@@ -26,8 +27,8 @@ final class Partings {
         int width = Math.max(first.length(), second.length());
         String shared = " ".repeat(width);
         parting.common().forEach(line -> line(shared, terminal.faint(line.toString())));
-        lines(first + " ".repeat(width - first.length()), parting.first());
-        lines(second + " ".repeat(width - second.length()), parting.second());
+        lines(Layout.padded(first, width), parting.first());
+        lines(Layout.padded(second, width), parting.second());
     }
 
     private void lines(String who, List<TraceLine> lines) {

@@ -14,6 +14,7 @@ import dev.anachron.result.StoredResult;
 import dev.anachron.result.TraceLine;
 import dev.anachron.result.WholeFile;
 import dev.anachron.run.replay.Comparison;
+import dev.anachron.run.replay.TraceDivergence;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class SideBySide {
     }
 
     private Parting parting(Comparison comparison) {
-        Optional<dev.anachron.run.replay.TraceDivergence> parting = comparison.parting();
+        Optional<TraceDivergence> parting = comparison.parting();
         return new Parting(
                 name(comparison.first()),
                 name(comparison.second()),
@@ -61,11 +62,9 @@ final class SideBySide {
                                         : "Their events read the same.")));
     }
 
-    private List<String> told(
-            dev.anachron.run.replay.TraceDivergence parting, Comparison comparison) {
+    private List<String> told(TraceDivergence parting, Comparison comparison) {
         List<String> told = new ArrayList<>();
-        told.add("They first differ at " + TraceLine.instant(parting.atNanos()) + ", after "
-                + parting.event() + " identical events.");
+        told.add(parting.sentence());
         parting.common().forEach(line -> told.add("both: " + line));
         add(told, name(comparison.first()), parting.first());
         add(told, name(comparison.second()), parting.second());

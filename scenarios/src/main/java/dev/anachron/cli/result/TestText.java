@@ -1,5 +1,6 @@
 package dev.anachron.cli.result;
 
+import dev.anachron.base.Counts;
 import dev.anachron.cli.result.TestCommand.TestResult;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.JUnitXml.Outcome;
@@ -92,7 +93,7 @@ final class TestText {
 
     void sum(List<TestResult> all) {
         long same = all.stream().filter(TestResult::same).count();
-        line((all.size() == 1 ? "1 test" : all.size() + " tests") + ", " + same + " the same");
+        line(Counts.of(all.size(), "test") + ", " + same + " the same");
     }
 
     /**

@@ -5,7 +5,6 @@ import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.Loaded;
-import dev.anachron.result.TraceLine;
 import dev.anachron.run.replay.FreshRun;
 import dev.anachron.run.replay.Verification;
 import java.util.List;
@@ -70,10 +69,7 @@ public final class VerifyCommand implements Callable<Integer> {
                 .parting()
                 .ifPresentOrElse(
                         parting -> {
-                            terminal.out()
-                                    .println("  They first differ at "
-                                            + TraceLine.instant(parting.atNanos()) + ", after "
-                                            + parting.event() + " identical events.");
+                            terminal.out().println("  " + parting.sentence());
                             new Partings(terminal, "first", "second").print(parting);
                         },
                         () -> terminal.out()

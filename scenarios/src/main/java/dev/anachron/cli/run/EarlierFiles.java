@@ -1,5 +1,7 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.report.Enumerations;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -47,10 +49,8 @@ record EarlierFiles(Path named, Path folder, List<String> names) {
                 .sorted(Comparator.comparingInt(name -> folder.resolve(name).getNameCount()))
                 .toList();
         if (!gone.isEmpty()) {
-            int shown = Math.min(gone.size(), NAMED_AT_MOST);
             to.println("anachron: notice: this run replaced the result in " + named
-                    + " and removed " + String.join(", ", gone.subList(0, shown))
-                    + (shown < gone.size() ? " and " + (gone.size() - shown) + " more" : "")
+                    + " and removed " + Enumerations.first(NAMED_AT_MOST, gone)
                     + "; use another --out to keep an earlier result");
             to.flush();
         }

@@ -3,6 +3,7 @@ package dev.anachron.cli.run;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.page.Findings;
 import dev.anachron.page.Reply;
 import dev.anachron.page.ReportSummary;
 import dev.anachron.page.ReportSummary.Story;
@@ -92,9 +93,9 @@ final class ShortTranscript {
 
     /** The main violation and the number of others. Without any, the number of undecided promises. */
     private String violated(Judged judged) {
-        List<String> broken = names(judged, Status.INVALID);
+        List<String> broken = Findings.names(judged.findings(), Status.INVALID);
         if (broken.isEmpty()) {
-            int open = names(judged, Status.UNKNOWN).size();
+            int open = Findings.names(judged.findings(), Status.UNKNOWN).size();
             return open == 0 ? "none" : terminal.doubtful(open + " undecided");
         }
         String first = judged.mostTelling()
@@ -102,12 +103,5 @@ final class ShortTranscript {
                 .filter(broken::contains)
                 .orElse(broken.get(0));
         return broken.size() == 1 ? first : first + " +" + (broken.size() - 1);
-    }
-
-    private static List<String> names(Judged judged, Status status) {
-        return judged.findings().stream()
-                .filter(finding -> finding.verdict().status() == status)
-                .map(Finding::checker)
-                .toList();
     }
 }

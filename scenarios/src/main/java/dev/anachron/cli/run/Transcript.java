@@ -1,5 +1,6 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -10,8 +11,11 @@ import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.VerdictColours;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
+import dev.anachron.page.Findings;
+import dev.anachron.page.PublishedView;
 import dev.anachron.page.ReportSummary.Story;
 import dev.anachron.report.BlameText;
 import dev.anachron.report.Judged;
@@ -34,7 +38,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -148,8 +151,7 @@ public final class Transcript {
      * model or are undecided for the same reason.
      */
     void reasons(Judged judged) {
-        Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        judged.findings().forEach(finding -> verdicts.put(finding.checker(), finding.verdict()));
+        Map<String, Verdict> verdicts = judged.verdicts();
         Set<String> open = new LinkedHashSet<>();
         Map<Verdict, List<Finding>> alike = new LinkedHashMap<>();
         judged.findings().stream()
@@ -212,10 +214,8 @@ public final class Transcript {
     private void verdicts(Judged judged, Status status) {
         LevelMap map = Isolation.map(judged.verdicts());
         List<String> strongest = map.strongest(judged.verdicts(), Verdict::tested);
-        List<String> all = judged.findings().stream()
-                .filter(finding -> finding.verdict().status() == status)
-                .filter(finding -> finding.verdict().tested())
-                .map(Finding::checker)
+        List<String> all = Findings.names(judged.findings(), status).stream()
+                .filter(name -> judged.verdict(name).tested())
                 .filter(name ->
                         status != Status.VALID || !map.has(name) || strongest.contains(name))
                 .toList();
@@ -223,7 +223,7 @@ public final class Transcript {
                 ? weakest(all, judged.verdicts())
                 : String.join(", ", all);
         if (!names.isEmpty()) {
-            field(Judgement.word(status), coloured(status, names));
+            field(Judgement.word(status), VerdictColours.of(terminal, status, names));
         }
     }
 
@@ -236,9 +236,7 @@ public final class Transcript {
                 .toList();
         int more = broken.size() - causes.size();
         return String.join(", ", causes)
-                + (more == 0
-                        ? ""
-                        : " and " + more + (more == 1 ? " stronger level" : " stronger levels"));
+                + (more == 0 ? "" : " and " + Counts.of(more, "stronger level"));
     }
 
     /** A remark if few operations succeeded, since such a run easily keeps every promise. */
@@ -272,7 +270,7 @@ public final class Transcript {
         return Judgement.shown(judged.measure("latency.write.mean"), "ms") + " per transaction, "
                 + Judgement.shown(judged.measure("latency.write.p99"), "ms")
                 + " for the slowest 1%; "
-                + aborts + (aborts == 1 ? " attempt" : " attempts") + " aborted";
+                + Counts.of(aborts, "attempt") + " aborted";
     }
 
     private static String staleReads(double count) {
@@ -282,7 +280,8 @@ public final class Transcript {
     /** Prints a reason once, with all promises to which it applies. */
     private void reason(List<Finding> alike) {
         Verdict verdict = alike.get(0).verdict();
-        String word = coloured(verdict.status(), Judgement.word(verdict.status()));
+        String word =
+                VerdictColours.of(terminal, verdict.status(), Judgement.word(verdict.status()));
         String names = alike.stream().map(Finding::checker).collect(Collectors.joining(", "));
         layout.line("  ", names + " " + word + ": " + verdict.reason());
     }
@@ -354,20 +353,15 @@ public final class Transcript {
         List<Published> published = judged.variant().published();
         for (Published one : published) {
             Measured measured = judged.measured(one.measure());
-            double off = measured.value() / one.value() - 1;
+            String off = PublishedView.difference(measured.value(), one.value());
             String text = one.measure() + " " + Judgement.shown(one.value(), measured.unit())
                     + ", here " + Judgement.shown(measured.value(), measured.unit());
-            boolean comparable = Double.isFinite(off);
-            field("published", text + (comparable ? " (" + signedPercent(off) + ")" : ""));
+            field("published", off.isEmpty() ? text : text + " (" + off + ")");
         }
         published.stream()
                 .map(Published::source)
                 .distinct()
                 .forEach(source -> field("source", source));
-    }
-
-    private static String signedPercent(double share) {
-        return String.format(Locale.ROOT, "%+.1f %%", share * 100);
     }
 
     private static String came(Judged judged, Met met) {
@@ -376,10 +370,7 @@ public final class Transcript {
             boolean nothing = Double.isNaN(judged.measure(subject));
             return (nothing ? "there is " : "it is ") + Judgement.shown(judged, met);
         }
-        boolean holds = judged.findings().stream()
-                .anyMatch(one ->
-                        one.checker().equals(subject) && one.verdict().status() == Status.VALID);
-        return (holds ? "it " : "it is ") + met.measured();
+        return (Findings.is(judged, subject, Status.VALID) ? "it " : "it is ") + met.measured();
     }
 
     private static String asExpected(Judged judged, Met met) {
@@ -406,14 +397,6 @@ public final class Transcript {
             case MET -> terminal.good(count) + ".";
             case NOT_MET -> terminal.bad(count) + ".";
             case UNDECIDED -> terminal.doubtful(count) + ", the rest undecided.";
-        };
-    }
-
-    private String coloured(Status status, String text) {
-        return switch (status) {
-            case VALID -> terminal.good(text);
-            case INVALID -> terminal.bad(text);
-            case UNKNOWN -> terminal.doubtful(text);
         };
     }
 

@@ -33,14 +33,14 @@ final class Corrections {
      * @param parting the first difference; empty if the stored trace cannot be read
      */
     static List<String> of(Run now, Optional<TraceDivergence> parting) {
-        return Stream.of(
-                        storms(now),
-                        restarts(now, parting),
-                        duplicates(now, parting),
-                        redirects(now, parting),
-                        lostChanges(now, parting),
-                        lateConnects(now, parting),
-                        secondNodes(now, parting))
+        Stream<List<String>> located = parting.stream()
+                .flatMap(at -> Stream.of(
+                        duplicates(now, at.atNanos()),
+                        redirects(now, at),
+                        lostChanges(now, at.atNanos()),
+                        lateConnects(now, at.atNanos()),
+                        secondNodes(now, at.atNanos())));
+        return Stream.concat(Stream.of(storms(now), restarts(now, parting)), located)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -53,12 +53,11 @@ final class Corrections {
                 : List.of();
     }
 
-    private static List<String> duplicates(Run now, Optional<TraceDivergence> parting) {
+    private static List<String> duplicates(Run now, long atNanos) {
         boolean duplicated = hasDuplicates(now);
         return now.history().operations().stream()
                 .filter(one -> duplicated && one.outcome() == Outcome.INFO && !one.isRead())
-                .filter(one ->
-                        parting.isPresent() && parting.get().atNanos() == one.returnedNanos())
+                .filter(one -> atNanos == one.returnedNanos())
                 .limit(1)
                 .map(
                         one -> one.text()
@@ -71,14 +70,13 @@ final class Corrections {
                 .anyMatch(fault -> fault.type() == FaultType.DUPLICATION && fault.hadEffect());
     }
 
-    private static List<String> lostChanges(Run now, Optional<TraceDivergence> parting) {
-        if (parting.isEmpty() || !hasDuplicates(now)) {
+    private static List<String> lostChanges(Run now, long atNanos) {
+        if (!hasDuplicates(now)) {
             return List.of();
         }
         return now.trace()
                 .of(Sent.class)
-                .filter(sent -> sent.atNanos() == parting.get().atNanos()
-                        && sent.message() instanceof Connect)
+                .filter(sent -> sent.atNanos() == atNanos && sent.message() instanceof Connect)
                 .limit(1)
                 .map(
                         sent -> sent.from()
@@ -87,11 +85,11 @@ final class Corrections {
     }
 
     /** A server got a request to connect that was no newer than an earlier one, or a client the answer to such a request. */
-    private static List<String> lateConnects(Run now, Optional<TraceDivergence> parting) {
+    private static List<String> lateConnects(Run now, long atNanos) {
         Map<String, Long> latest = new HashMap<>();
         Set<List<Object>> received = new HashSet<>();
         for (TraceEvent event : now.trace().events()) {
-            if (parting.isEmpty() || event.atNanos() > parting.get().atNanos()) {
+            if (event.atNanos() > atNanos) {
                 break;
             }
             if (event instanceof Sent sent && sent.message() instanceof Connect connect) {
@@ -107,11 +105,7 @@ final class Corrections {
     }
 
     /** A client deletes a node while it still waits for the lock. */
-    private static List<String> secondNodes(Run now, Optional<TraceDivergence> parting) {
-        if (parting.isEmpty()) {
-            return List.of();
-        }
-        long atNanos = parting.get().atNanos();
+    private static List<String> secondNodes(Run now, long atNanos) {
         return now.trace()
                 .of(Sent.class)
                 .filter(sent -> sent.atNanos() == atNanos
@@ -144,12 +138,9 @@ final class Corrections {
         return connection != 0 && connection < latest.getOrDefault(session, 0L);
     }
 
-    private static List<String> redirects(Run now, Optional<TraceDivergence> parting) {
-        if (parting.isEmpty()) {
-            return List.of();
-        }
-        long atNanos = parting.get().atNanos();
-        boolean bothRedirect = Stream.of(parting.get().first(), parting.get().second())
+    private static List<String> redirects(Run now, TraceDivergence parting) {
+        long atNanos = parting.atNanos();
+        boolean bothRedirect = Stream.of(parting.first(), parting.second())
                 .allMatch(lines -> !lines.isEmpty() && lines.get(0).atNanos() == atNanos);
         return now.trace()
                 .of(Sent.class)

@@ -53,7 +53,7 @@ public final class Replay {
     }
 
     /** Loads the scenario of a result with these variants only. */
-    static Loaded load(StoredResult result, List<String> variants)
+    public static Loaded load(StoredResult result, List<String> variants)
             throws DamagedResultException, InvalidScenarioException {
         Source source = new Source(result.scenarioFile().toString(), result.scenarioText());
         Loaded loaded = ScenarioLoader.load(

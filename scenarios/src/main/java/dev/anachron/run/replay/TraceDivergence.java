@@ -66,4 +66,9 @@ public record TraceDivergence(
                 this.second.isEmpty() ? Long.MAX_VALUE : this.second.get(0).atNanos();
         return Math.min(first, second);
     }
+
+    public String sentence() {
+        return "They first differ at " + TraceLine.instant(atNanos()) + ", after " + event
+                + " identical events.";
+    }
 }

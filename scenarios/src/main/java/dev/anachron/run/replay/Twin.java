@@ -35,11 +35,7 @@ public record Twin(
      *
      * @param first the value in the first run; {@code NaN} for none
      */
-    public record Effect(String measure, String unit, double first, double second) {
-        public boolean same() {
-            return Double.compare(first, second) == 0;
-        }
-    }
+    public record Effect(String measure, String unit, double first, double second) {}
 
     /** Runs the first variant of each scenario. */
     public static Twin of(Loaded written, Loaded changed, Progress progress)

@@ -60,12 +60,6 @@ public final class Verification {
     public record Difference(
             boolean here, String hash, Optional<TraceDivergence> parting, List<String> draws) {}
 
-    /** One comparison per variant. */
-    public static List<Compared> of(Loaded loaded, Progress progress)
-            throws IOException, DamagedResultException, CannotWriteException {
-        return of(loaded, FreshRun.class, progress);
-    }
-
     /**
      * One comparison per variant.
      *

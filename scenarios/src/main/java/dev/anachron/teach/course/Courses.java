@@ -12,13 +12,12 @@ import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.run.Embedded;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The syllabus of the catalogue, and the pages for its exercises. */
 public final class Courses {
@@ -35,10 +34,13 @@ public final class Courses {
      * @param scenarios the names of its scenarios
      */
     public static Syllabus shipped(List<String> scenarios) throws InvalidScenarioException {
-        try (InputStream in = Courses.class.getResourceAsStream(FOLDER + FILE)) {
-            String text =
-                    new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            return SyllabusReader.read(new Source(FILE, text), scenarios);
+        return SyllabusReader.read(new Source(FILE, resource(FOLDER + FILE)), scenarios);
+    }
+
+    /** The text of a resource of this package; empty if there is none. */
+    static String resource(String name) {
+        try (InputStream in = Courses.class.getResourceAsStream(name)) {
+            return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -55,13 +57,18 @@ public final class Courses {
     /** The page for a lesson's exercises, with the scenario with which they begin and an editor. */
     public static Practice practice(Lesson lesson, Source source, String version)
             throws InvalidScenarioException {
-        Source start = start(lesson, source);
+        return new Practice(lesson, editor(start(lesson, source), version, lesson));
+    }
+
+    /** A page that begins with the text of its scenario. */
+    static Site.Part editor(Source start, String version, @Nullable Lesson lesson)
+            throws InvalidScenarioException {
         Loaded loaded = ScenarioLoader.load(start, Overrides.NONE);
         long seed = loaded.scenario().seed();
         String request =
                 Embedded.of(start, Overrides.NONE, start.name(), version, seed, true, lesson);
         String command = "anachron run " + start.name() + " --seed " + seed;
-        return new Practice(lesson, new Site.Part("", loaded, command, request));
+        return new Site.Part("", loaded, command, request);
     }
 
     private static Source start(Lesson lesson, Source source) throws InvalidScenarioException {

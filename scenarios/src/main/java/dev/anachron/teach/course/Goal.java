@@ -1,6 +1,7 @@
 package dev.anachron.teach.course;
 
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.page.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
@@ -53,11 +54,7 @@ public record Goal(boolean met, String result, String meaning) {
     private static Goal promise(Judged judged, Met met) {
         String name = met.expectation().subject();
         String promise = "the promise ‘" + name + "’";
-        String meaning = judged.findings().stream()
-                .filter(finding -> finding.checker().equals(name))
-                .map(Finding::promise)
-                .findFirst()
-                .orElse("");
+        String meaning = Findings.named(judged, name).map(Finding::promise).orElse("");
         if (judged.idle(met)) {
             return new Goal(false, "Nothing in the run tests " + promise, meaning);
         }

@@ -4,10 +4,6 @@ import dev.anachron.page.SiteView.Entry;
 import dev.anachron.page.SiteView.Link;
 import dev.anachron.page.SiteView.Saying;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,7 +32,7 @@ public final class TextbookClaims {
 
     /** The statements about scenarios of the site. */
     static List<Saying> about(List<Entry> entries) {
-        return in(text(), entries);
+        return in(Courses.resource(FILE), entries);
     }
 
     /** The statements in a Markdown page. */
@@ -113,13 +109,5 @@ public final class TextbookClaims {
                         ? ""
                         : java.util.regex.Matcher.quoteReplacement(mark.group(1)))
                 .strip();
-    }
-
-    private static String text() {
-        try (InputStream in = TextbookClaims.class.getResourceAsStream(FILE)) {
-            return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

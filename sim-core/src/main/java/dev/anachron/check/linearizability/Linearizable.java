@@ -1,22 +1,17 @@
 package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Counts;
-
-import dev.anachron.check.TimedEvidence;
-
-import dev.anachron.history.OperationWords;
-
-import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.linearizability.JustInTimeSearch.Answer;
 import dev.anachron.check.linearizability.JustInTimeSearch.Found;
 import dev.anachron.check.linearizability.Zones.Register;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -92,7 +87,9 @@ public final class Linearizable implements Checker {
             }
             Wording overtaking = UniqueQueue.overtaking(operations, history.words());
             if (overtaking != null) {
-                return invalid(history, new Wording(overtaking.sentence(), told(history, overtaking.operations())));
+                return invalid(
+                        history,
+                        new Wording(overtaking.sentence(), told(history, overtaking.operations())));
             }
             GrowingCollection collection = operations.size() < GrowingCollection.LARGE
                     ? null
@@ -181,7 +178,10 @@ public final class Linearizable implements Checker {
                 .orElse(null);
         return last == null
                 ? null
-                : Wording.simple(List.of(history.operation(last.id())), told(history, operations), history.words());
+                : Wording.simple(
+                        List.of(history.operation(last.id())),
+                        told(history, operations),
+                        history.words());
     }
 
     /** The operations with their times in the history. */
@@ -197,7 +197,8 @@ public final class Linearizable implements Checker {
      */
     private static Verdict invalid(
             History history, List<Operation> operations, Schedule schedule, Found found) {
-        return invalid(history, wording(told(history, operations), schedule, found, history.words()));
+        return invalid(
+                history, wording(told(history, operations), schedule, found, history.words()));
     }
 
     /** The verdict on a breach in a large collection, in the terms of the items that matter. */
@@ -213,13 +214,16 @@ public final class Linearizable implements Checker {
                 .map(Value::text)
                 .distinct()
                 .toList();
-        return invalid(history, new Wording(
-                wording.sentence() + " Reads are shown with only the items that matter: "
-                        + String.join(" and ", items) + ".",
-                wording.operations()));
+        return invalid(
+                history,
+                new Wording(
+                        wording.sentence() + " Reads are shown with only the items that matter: "
+                                + String.join(" and ", items) + ".",
+                        wording.operations()));
     }
 
-    private static Wording wording(List<Operation> told, Schedule schedule, Found found, OperationWords words) {
+    private static Wording wording(
+            List<Operation> told, Schedule schedule, Found found, OperationWords words) {
         Wording simple = Wording.simple(
                 told.stream().filter(one -> one.id() == found.stuck()).toList(), told, words);
         return simple != null ? simple : Wording.of(core(schedule, found, told), told, words);
@@ -228,7 +232,9 @@ public final class Linearizable implements Checker {
     private static Verdict invalid(History history, Wording wording) {
         return Verdict.invalid(
                 wording.sentence(),
-                wording.operations().stream().map(one -> TimedEvidence.of(one, history.words())).toList());
+                wording.operations().stream()
+                        .map(one -> TimedEvidence.of(one, history.words()))
+                        .toList());
     }
 
     private static List<Operation> core(Schedule schedule, Found found, List<Operation> told) {
@@ -236,8 +242,6 @@ public final class Linearizable implements Checker {
         Contradiction.within(schedule, found).forEach(call -> core.set(call.operation()));
         return told.stream().filter(operation -> core.get(operation.id())).toList();
     }
-
-
 
     private static Verdict undecided(String key, Found found) {
         return Verdict.unknown("Undecided for " + key + ": the search had used up its "
@@ -247,7 +251,8 @@ public final class Linearizable implements Checker {
 
     private static String fits(History history, int objects, long explored) {
         return "Every operation fits an order of single steps ("
-                + Counts.of(history.operations().size(), "operation") + " on " + Counts.of(objects, "object")
+                + Counts.of(history.operations().size(), "operation") + " on "
+                + Counts.of(objects, "object")
                 + (explored == 0 ? "" : ", " + explored + " configurations looked at") + ").";
     }
 }

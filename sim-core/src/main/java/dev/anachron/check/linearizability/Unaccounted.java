@@ -1,10 +1,9 @@
 package dev.anachron.check.linearizability;
 
-import dev.anachron.history.OperationWords;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import dev.anachron.history.Outcome;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -25,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Unaccounted {
     private final Aspect aspect;
-private final OperationWords words;
+    private final OperationWords words;
     private final List<Operation> all;
     private final List<Operation> latestFirst;
 
     private Unaccounted(Aspect aspect, List<Operation> all, OperationWords words) {
-this.aspect = aspect;
-this.words = words;
+        this.aspect = aspect;
+        this.words = words;
         this.all = all;
         this.latestFirst = all.stream()
                 .filter(Operation::ok)
@@ -51,7 +50,8 @@ this.words = words;
     }
 
     /** A change without a cause that one of these operations saw; null if there is none. */
-    static @Nullable Wording of(List<Operation> seers, List<Operation> operations, OperationWords words) {
+    static @Nullable Wording of(
+            List<Operation> seers, List<Operation> operations, OperationWords words) {
         List<Operation> all =
                 operations.stream().filter(o -> o.outcome() != Outcome.FAIL).toList();
         if (WholeValue.of(all)) {

@@ -1,12 +1,11 @@
 package dev.anachron.check.linearizability;
 
-import dev.anachron.history.OperationWords;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Command.CompareAndSet;
 import dev.anachron.base.Command.PutIfAbsent;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

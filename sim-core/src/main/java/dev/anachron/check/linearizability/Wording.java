@@ -1,12 +1,11 @@
 package dev.anachron.check.linearizability;
 
-import dev.anachron.history.OperationWords;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +38,8 @@ record Wording(String sentence, List<Operation> operations) {
     }
 
     /** A contradiction that one operation shows by its answer alone; null if there is none. */
-    static @Nullable Wording simple(List<Operation> seers, List<Operation> all, OperationWords words) {
+    static @Nullable Wording simple(
+            List<Operation> seers, List<Operation> all, OperationWords words) {
         if (plain(all)) {
             return null;
         }
@@ -264,7 +264,8 @@ record Wording(String sentence, List<Operation> operations) {
                 : operation.value();
     }
 
-    private static Wording general(List<Operation> core, List<Operation> all, OperationWords words) {
+    private static Wording general(
+            List<Operation> core, List<Operation> all, OperationWords words) {
         List<Operation> named = new ArrayList<>(core);
         long beginNanos = core.stream().mapToLong(Operation::invokedNanos).min().orElse(0);
         for (Operation operation : core) {
@@ -308,7 +309,7 @@ record Wording(String sentence, List<Operation> operations) {
     }
 
     private static String brief(Operation operation, OperationWords words) {
-return words.text(operation) + " ("
+        return words.text(operation) + " ("
                 + SimTime.moment(operation.invokedNanos(), operation.latestEffectNanos()) + " to "
                 + SimTime.moment(operation.latestEffectNanos(), operation.invokedNanos()) + ")";
     }

@@ -1,14 +1,12 @@
 package dev.anachron.check.lost;
 
-import dev.anachron.base.Counts;
-
-import dev.anachron.history.OperationWords;
-
 import dev.anachron.base.Command;
+import dev.anachron.base.Counts;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import dev.anachron.history.Outcome;
 
 import java.util.ArrayList;
@@ -48,7 +46,10 @@ final class LostItems {
 
     private static Verdict verdict(
             Map<Value, Item> items,
-            long unknown, Predicate<Operation> drained, Predicate<Operation> doubtful, OperationWords words) {
+            long unknown,
+            Predicate<Operation> drained,
+            Predicate<Operation> doubtful,
+            OperationWords words) {
         List<Value> lost = new ArrayList<>();
         long again = 0;
         long certain = 0;
@@ -72,8 +73,7 @@ final class LostItems {
         }
         String twice = again == 0
                 ? ""
-                : " " + Counts.of(again, "item")
-                        + " came out once more than put in.";
+                : " " + Counts.of(again, "item") + " came out once more than put in.";
         if (lost.isEmpty()) {
             return kept == 0
                     ? Verdict.untested("Nothing was put in before the queue was emptied.")

@@ -1,14 +1,13 @@
 package dev.anachron.check.order;
 
-import dev.anachron.check.TimedEvidence;
-import dev.anachron.history.OperationWords;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,16 +1,13 @@
 package dev.anachron.check.order;
 
-import dev.anachron.check.TimedEvidence;
-
-import dev.anachron.history.OperationWords;
-
 import dev.anachron.base.Command;
-import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.order.Cycle.Step;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,7 +24,7 @@ import java.util.stream.Collectors;
 public final class Witness {
     private final Order order;
     private final Dependencies on;
-private final OperationWords words;
+    private final OperationWords words;
     private final SortedSet<Integer> named = new TreeSet<>();
     private final Deque<Integer> open = new ArrayDeque<>();
 
@@ -37,7 +34,7 @@ private final OperationWords words;
         this.order = order;
         this.given = given;
         this.on = order.dependencies();
-this.words = on.history().words();
+        this.words = on.history().words();
     }
 
     /** The verdict on an order with a cycle. */
@@ -109,8 +106,7 @@ this.words = on.history().words();
 
     private Verdict verdict(String sentence) {
         return Verdict.invalid(
-                sentence,
-                named.stream().map(one -> evidence(on, one)).toList());
+                sentence, named.stream().map(one -> evidence(on, one)).toList());
     }
 
     private boolean reasoned(Step step) {
@@ -313,10 +309,10 @@ this.words = on.history().words();
     }
 
     private String text(int operation) {
-return words.text(on.operation(operation));
-}
+        return words.text(on.operation(operation));
+    }
 
-private String brief(int operation) {
+    private String brief(int operation) {
         Operation named = on.operation(operation);
         return named.client() + "'s " + words.command(named);
     }
@@ -330,12 +326,10 @@ private String brief(int operation) {
 
     /** The operations as evidence. */
     public static List<Evidence> evidence(Dependencies on, int[] operations) {
-        return Arrays.stream(operations)
-                .mapToObj(one -> evidence(on, one))
-                .toList();
+        return Arrays.stream(operations).mapToObj(one -> evidence(on, one)).toList();
     }
 
     private static Evidence evidence(Dependencies on, int operation) {
-return TimedEvidence.of(on.operation(operation), on.history().words());
-}
+        return TimedEvidence.of(on.operation(operation), on.history().words());
+    }
 }

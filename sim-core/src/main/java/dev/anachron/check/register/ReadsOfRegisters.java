@@ -1,18 +1,15 @@
 package dev.anachron.check.register;
 
-import dev.anachron.check.TimedEvidence;
-import dev.anachron.history.OperationWords;
-
-import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.ProgramOrder;
+import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.register.Register.Breach;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +69,9 @@ public abstract class ReadsOfRegisters implements Checker {
     }
 
     private static Verdict invalid(Breach breach, OperationWords words) {
-return Verdict.invalid(breach.sentence(words), breach.operations().map(one -> TimedEvidence.of(one, words)).toList());
+        return Verdict.invalid(
+                breach.sentence(words),
+                breach.operations().map(one -> TimedEvidence.of(one, words)).toList());
     }
 
     /** Whether this is {@link #NOT_JUDGED}. */

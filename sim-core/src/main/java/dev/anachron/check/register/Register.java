@@ -1,12 +1,11 @@
 package dev.anachron.check.register;
 
-import dev.anachron.history.OperationWords;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

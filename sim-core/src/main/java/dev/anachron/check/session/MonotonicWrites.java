@@ -1,7 +1,5 @@
 package dev.anachron.check.session;
 
-import dev.anachron.history.OperationWords;
-
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.AmbiguousReads;
@@ -19,6 +17,7 @@ import dev.anachron.check.order.ShownPredecessors;
 import dev.anachron.check.order.Testable;
 import dev.anachron.check.order.Witness;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 
 import org.jspecify.annotations.Nullable;
 
@@ -122,7 +121,7 @@ public final class MonotonicWrites implements OrderChecker {
         Operation change = on.operation(repeat.change());
         Operation later = on.operation(repeat.later());
         Operation seen = on.operation(repeat.seen());
-OperationWords words = on.history().words();
+        OperationWords words = on.history().words();
         return Verdict.invalid(
                 words.text(change) + " took effect again after " + words.text(later) + " (version "
                         + later.version() + "): " + words.text(seen) + " found it as version "

@@ -1,7 +1,5 @@
 package dev.anachron.check.session;
 
-import dev.anachron.history.OperationWords;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -13,6 +11,7 @@ import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.SessionSearch;
 import dev.anachron.check.order.VersionOrder;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -121,7 +120,8 @@ final class ReadsGoBack {
         long knownNanos = first.known().returnedNanos();
         String more = found.size() == 1 ? "" : " (and " + (found.size() - 1) + " more)";
         return Verdict.invalid(
-                told(first.read(), words) + " at " + SimTime.moment(askedNanos, knownNanos) + ", after "
+                told(first.read(), words) + " at " + SimTime.moment(askedNanos, knownNanos)
+                        + ", after "
                         + told(first.known(), words) + " at "
                         + SimTime.moment(knownNanos, askedNanos) + more + ".",
                 evidence(first, words),
@@ -130,8 +130,10 @@ final class ReadsGoBack {
 
     private static List<Evidence> evidence(Back back, OperationWords words) {
         return List.of(
-                new Evidence(back.known().id(), back.known().returnedNanos(), told(back.known(), words)),
-                new Evidence(back.read().id(), back.read().invokedNanos(), told(back.read(), words)));
+                new Evidence(
+                        back.known().id(), back.known().returnedNanos(), told(back.known(), words)),
+                new Evidence(
+                        back.read().id(), back.read().invokedNanos(), told(back.read(), words)));
     }
 
     /**

@@ -1,7 +1,5 @@
 package dev.anachron.check.session;
 
-import dev.anachron.history.OperationWords;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -12,6 +10,7 @@ import dev.anachron.check.order.SessionSearch;
 import dev.anachron.check.order.Witness;
 import dev.anachron.check.order.Writers;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -286,9 +285,10 @@ final class SeenBySession {
     private Verdict broken(int known, int read) {
         Operation before = on.operation(known);
         Operation back = on.operation(read);
-OperationWords words = on.history().words();
+        OperationWords words = on.history().words();
         return Verdict.invalid(
-                words.text(back) + " at " + SimTime.moment(back.invokedNanos(), before.returnedNanos())
+                words.text(back) + " at "
+                        + SimTime.moment(back.invokedNanos(), before.returnedNanos())
                         + (known < read ? ", after " : ", before ") + words.text(before) + " at "
                         + SimTime.moment(before.returnedNanos(), back.invokedNanos()) + ".",
                 Witness.evidence(on, new int[] {known, read}));

@@ -1,0 +1,31 @@
+package dev.anachron.report;
+
+import dev.anachron.check.Verdict.Status;
+
+import java.util.List;
+
+/**
+ * The answer of several promises together.
+ *
+ * @param status the worst of their verdicts; unknown if there are none
+ * @param findings those with that status
+ */
+public record OverallVerdict(Status status, List<Judged.Finding> findings) {
+
+    public static OverallVerdict of(List<Judged.Finding> all) {
+        Status worst = all.stream()
+                .map(Judged.Finding::status)
+                .max(Status::compareTo)
+                .orElse(Status.UNKNOWN);
+        return new OverallVerdict(
+                worst, all.stream().filter(one -> one.status() == worst).toList());
+    }
+
+    public List<String> names() {
+        return findings.stream().map(Judged.Finding::checker).toList();
+    }
+
+    public boolean tested() {
+        return findings.stream().anyMatch(one -> one.verdict().tested());
+    }
+}
