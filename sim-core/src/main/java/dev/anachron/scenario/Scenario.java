@@ -1,6 +1,7 @@
 package dev.anachron.scenario;
 
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A question, and the set-ups that answer it.
@@ -36,6 +37,17 @@ public record Scenario(
             long seed,
             List<Variant> variants) {
         this(name, question, story, tags, seed, variants, Told.NOTHING);
+    }
+
+    /**
+     * Whether the author claims that something can happen, which a single run can prove. The format has no key for this: the
+     * question begins with {@code Can}, and the answer with {@code Yes.}
+     */
+    public boolean claimsPossibility() {
+        return question.toLowerCase(Locale.ROOT).startsWith("can ")
+                && !told.answer().isEmpty()
+                && told.answer().get(0).parts().get(0) instanceof Sentence.Words words
+                && words.text().startsWith("Yes.");
     }
 
     /**
@@ -96,6 +108,11 @@ public record Scenario(
             expectations = List.copyOf(expectations);
             published = List.copyOf(published);
             captions = List.copyOf(captions);
+        }
+
+        /** Whether an expectation is about this promise or measure. */
+        public boolean expects(String subject) {
+            return expectations.stream().anyMatch(one -> one.subject().equals(subject));
         }
     }
 }

@@ -5,11 +5,12 @@ import dev.anachron.base.Command.CompareAndSet;
 import dev.anachron.base.Command.PutIfAbsent;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The value of a register that is read, written, deleted and set under a condition. */
-record WholeValue() implements Aspect {
+record WholeValue(OperationWords words) implements Aspect {
     /** Whether there are no other commands on the object. */
     static boolean of(List<Operation> all) {
         return all.stream()
@@ -84,7 +85,7 @@ record WholeValue() implements Aspect {
 
     @Override
     public String told(Operation operation) {
-        return operation.textWithoutClient();
+        return words.withResult(operation);
     }
 
     @Override

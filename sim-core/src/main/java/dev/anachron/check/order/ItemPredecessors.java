@@ -3,9 +3,11 @@ package dev.anachron.check.order;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,7 +104,7 @@ final class ItemPredecessors {
                             seen.operation().text() + " after " + due.getValue().text() + ": yet "
                                     + read.text() + ", without " + due.getKey().text() + ".",
                             Stream.of(due.getValue(), seen.operation(), read)
-                                    .map(Witness::evidence)
+                                    .map(one -> TimedEvidence.of(one, OperationWords.USUAL))
                                     .toList());
                 }
             }

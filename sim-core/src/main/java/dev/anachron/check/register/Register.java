@@ -5,6 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,7 +62,7 @@ final class Register {
             return Stream.of(source, overwriting, read).flatMap(Stream::ofNullable);
         }
 
-        String sentence() {
+        String sentence(OperationWords words) {
             long overwrittenNanos =
                     overwriting == null ? read.invokedNanos() : overwriting.returnedNanos();
             String asked =
@@ -74,7 +75,7 @@ final class Register {
                                 : ", but no client had asked to write " + value + " by then.");
             }
             return asked + ", but " + overwriting.client() + "'s "
-                    + overwriting.command().text() + " had already been acknowledged at "
+                    + words.command(overwriting) + " had already been acknowledged at "
                     + SimTime.moment(overwrittenNanos, read.invokedNanos())
                     + (source == null
                             ? "."

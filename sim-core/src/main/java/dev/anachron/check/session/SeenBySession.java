@@ -10,6 +10,7 @@ import dev.anachron.check.order.SessionSearch;
 import dev.anachron.check.order.Witness;
 import dev.anachron.check.order.Writers;
 import dev.anachron.history.Operation;
+import dev.anachron.history.OperationWords;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -277,16 +278,18 @@ final class SeenBySession {
         Operation replaced = on.operation(before);
         return Verdict.invalid(
                 back.reason() + " Before that, at " + SimTime.moment(replaced.returnedNanos())
-                        + ", " + replaced.text() + ".",
+                        + ", " + on.history().words().text(replaced) + ".",
                 Witness.evidence(on, new int[] {before, own, read}));
     }
 
     private Verdict broken(int known, int read) {
         Operation before = on.operation(known);
         Operation back = on.operation(read);
+        OperationWords words = on.history().words();
         return Verdict.invalid(
-                back.text() + " at " + SimTime.moment(back.invokedNanos(), before.returnedNanos())
-                        + (known < read ? ", after " : ", before ") + before.text() + " at "
+                words.text(back) + " at "
+                        + SimTime.moment(back.invokedNanos(), before.returnedNanos())
+                        + (known < read ? ", after " : ", before ") + words.text(before) + " at "
                         + SimTime.moment(before.returnedNanos(), back.invokedNanos()) + ".",
                 Witness.evidence(on, new int[] {known, read}));
     }
