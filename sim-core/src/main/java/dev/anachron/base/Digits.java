@@ -66,12 +66,17 @@ public final class Digits {
         long power = POWERS[decimals];
         long scaled = Math.round(Math.abs(number) * power);
         String sign = number < 0 && scaled != 0 ? "-" : "";
+        return sign + decimal(scaled, power);
+    }
+
+    /** A number that is not negative, divided by a power of ten, without zeros at the end. */
+    static String decimal(long scaled, long power) {
         String fraction = Long.toString(scaled % power + power).substring(1);
         int end = fraction.length();
         while (end > 0 && fraction.charAt(end - 1) == '0') {
             end--;
         }
-        String whole = sign + scaled / power;
+        String whole = Long.toString(scaled / power);
         return end == 0 ? whole : whole + "." + fraction.substring(0, end);
     }
 

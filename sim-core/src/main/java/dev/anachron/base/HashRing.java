@@ -39,17 +39,8 @@ final class HashRing {
     /** The owner of the first place at or after that of the key, round the ring. */
     String ownerOf(String key) {
         long place = place(key);
-        int low = 0;
-        int high = places.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (Long.compareUnsigned(places[middle], place) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return owners[low == places.length ? 0 : low];
+        int next = BinarySearch.first(0, places.length, i -> Long.compareUnsigned(places[i], place) >= 0);
+return owners[next == places.length ? 0 : next];
     }
 
     /**

@@ -9,11 +9,7 @@ public final class Shares {
     /** A fraction as a percentage with at most three decimals: {@code 25%}, {@code -0.02%}. */
     public static String percent(double share) {
         long thousandths = (long) StrictMath.rint(Math.abs(share) * THOUSANDTHS_OF_PERCENT);
-        String fraction = Long.toString(1000 + thousandths % 1000).substring(1);
-        while (fraction.endsWith("0")) {
-            fraction = fraction.substring(0, fraction.length() - 1);
-        }
         String sign = share < 0 && thousandths > 0 ? "-" : "";
-        return sign + thousandths / 1000 + (fraction.isEmpty() ? "" : "." + fraction) + "%";
+        return sign + Digits.decimal(thousandths, 1000) + "%";
     }
 }

@@ -130,13 +130,7 @@ public final class SimTime {
     private static String decimal(long nanos, long unit) {
         long thousandths = Math.abs(nanos) / (unit / 1000);
         String sign = nanos < 0 ? "-" : "";
-        String fraction = padded(thousandths % 1000, 3);
-        int end = fraction.length();
-        while (end > 0 && fraction.charAt(end - 1) == '0') {
-            end--;
-        }
-        String whole = sign + thousandths / 1000;
-        return end == 0 ? whole : whole + "." + fraction.substring(0, end);
+        return sign + Digits.decimal(thousandths, 1000);
     }
 
     private static String padded(long value, int width) {

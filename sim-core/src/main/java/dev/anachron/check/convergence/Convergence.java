@@ -1,5 +1,8 @@
 package dev.anachron.check.convergence;
 
+
+import dev.anachron.base.Counts;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
@@ -76,8 +79,7 @@ public final class Convergence implements Checker {
         return judged == 0
                 ? Verdict.untested("Nothing to judge: no two clients or replicas were asked for an"
                         + " object that had been changed, after a quiet time.")
-                : Verdict.valid("In the end all agreed (" + judged
-                        + (judged == 1 ? " object)." : " objects)."));
+                : Verdict.valid("In the end all agreed (" + Counts.of(judged, "object") + ").");
     }
 
     private List<Operation> lastReads(List<Operation> operations, long calm) {

@@ -12,7 +12,7 @@ import java.util.Arrays;
  *   <li><em>free</em>, a bit for each slot: the call need not take effect any more, and can still return. This holds for a call that only
  *       observes, once its answer has fitted. It also holds for a write that was open when another write took effect: it may have happened
  *       just before that one, which overwrote it. Such a write may still take effect later;
- *   <li>for each kind of effect, the number of calls of unknown outcome that were used so far, several {@link Counts} in a word.
+ *   <li>for each kind of effect, the number of calls of unknown outcome that were used so far, several {@link PackedCounts} in a word.
  * </ul>
  *
  * A configuration covers another one if it allows every continuation that the other one allows.
@@ -45,7 +45,7 @@ final class Frontier {
      * @param words the number of words of a mask of all slots
      * @param counts the layout of the counts of calls of unknown outcome
      */
-    Frontier(int words, Counts counts) {
+    Frontier(int words, PackedCounts counts) {
         this.words = words;
         this.width = 1 + 2 * words + counts.words();
         this.countTops = counts.tops();

@@ -28,7 +28,7 @@ final class OpenCalls {
 
     private final int[] kindOfEffect;
     private final int[] invoked;
-    private final Counts counts;
+    private final PackedCounts counts;
 
     /**
      * No calls are open yet.
@@ -47,7 +47,7 @@ final class OpenCalls {
         this.writing = new long[words];
         this.effectOfKind = effectOfKind;
         this.invoked = new int[effectOfKind.length];
-        this.counts = Counts.of(effectOfKind.length, calls);
+        this.counts = PackedCounts.of(effectOfKind.length, calls);
         this.kindOfEffect = new int[effects.count()];
         for (int kind = 0; kind < effectOfKind.length; kind++) {
             kindOfEffect[effectOfKind[kind]] = kind;

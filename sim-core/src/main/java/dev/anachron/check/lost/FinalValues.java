@@ -1,5 +1,8 @@
 package dev.anachron.check.lost;
 
+
+import dev.anachron.base.Counts;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
@@ -56,7 +59,7 @@ final class FinalValues {
                         "shows all that was acknowledged."
                                 + (unanswered == 0
                                         ? ""
-                                        : " " + NothingLost.counted(unanswered, "other", "others")
+                                        : " " + Counts.of(unanswered, "other")
                                                 + " had no answer."));
     }
 

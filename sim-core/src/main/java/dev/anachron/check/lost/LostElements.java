@@ -1,5 +1,8 @@
 package dev.anachron.check.lost;
 
+
+import dev.anachron.base.Counts;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -167,7 +170,7 @@ final class LostElements {
     private String old() {
         return late == 0
                 ? ""
-                : " " + NothingLost.counted(late, "element was", "elements were")
+                : " " + Counts.of(late, "element was", "elements were")
                         + " missing in earlier reads and came back; the oldest read was "
                         + SimTime.length(oldestNanos) + " out of date.";
     }

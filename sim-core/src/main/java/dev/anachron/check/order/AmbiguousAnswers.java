@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.base.BinarySearch;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.order.Answers.Lack;
@@ -179,18 +181,8 @@ final class AmbiguousAnswers {
         for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
             int[] own = writers.changes(slot);
             long least = sums[own[own.length - 1]] - missing;
-            int low = 0;
-            int high = own.length - 1;
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (sums[own[middle]] >= least) {
-                    high = middle;
-                } else {
-                    low = middle + 1;
-                }
-            }
             if (least > 0) {
-                found.add(own[low]);
+found.add(own[BinarySearch.first(0, own.length - 1, i -> sums[own[i]] >= least)]);
             }
         }
         return found.toArray();

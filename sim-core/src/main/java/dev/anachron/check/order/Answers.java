@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.base.BinarySearch;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -195,17 +197,8 @@ final class Answers {
     private boolean looksNewer(Operation read, int change) {
         List<Operation> same =
                 on.knowledge().byStore() && !unique(read) ? leaving(read) : List.of();
-        int low = 0;
-        int high = same.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (same.get(middle).invokedNanos() <= read.returnedNanos()) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        for (int at = low - 1; at >= 0; at--) {
+        int called = BinarySearch.firstIndex(same, one -> one.invokedNanos() > read.returnedNanos());
+for (int at = called - 1; at >= 0; at--) {
             if (!on.keptBefore(same.get(at), on.operation(change))) {
                 return true;
             }

@@ -1,5 +1,8 @@
 package dev.anachron.check.order;
 
+
+import dev.anachron.base.Counts;
+
 import dev.anachron.check.Verdict;
 
 import org.jspecify.annotations.Nullable;
@@ -47,7 +50,7 @@ public final class Reads {
 
     /** {@code 1 read}, {@code 2 reads}. */
     public static String count(int[] reads) {
-        return reads.length + (reads.length == 1 ? " read" : " reads");
+        return Counts.of(reads.length, "read");
     }
 
     /**

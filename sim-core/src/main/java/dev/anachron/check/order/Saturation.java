@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.base.BinarySearch;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,8 +152,8 @@ public final class Saturation {
         for (int slot = writers.begin(on.object(read));
                 slot < writers.end(on.object(read));
                 slot++) {
-            int first = firstAfter(source, writers.changes(slot), now);
             int[] all = writers.changes(slot);
+int first = BinarySearch.first(0, all.length, i -> now.precedes(source, all[i]));
             int at = first < all.length && all[first] == read ? first + 1 : first;
             if (at < all.length && !now.precedes(read, all[at])) {
                 order.add(read, all[at], read);
@@ -159,17 +161,4 @@ public final class Saturation {
         }
     }
 
-    private static int firstAfter(int source, int[] changes, Clocks now) {
-        int low = 0;
-        int high = changes.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (now.precedes(source, changes[middle])) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
-    }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.base.BinarySearch;
+
 import dev.anachron.check.Verdict;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -298,17 +300,7 @@ public final class Views {
         if (chain == on.chain(own[0])) {
             return on.place(change) - 1;
         }
-        int low = 0;
-        int high = at;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (pasts[middle][chain] >= on.place(change)) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
+        return BinarySearch.first(0, at, i -> pasts[i][chain] >= on.place(change));
     }
 
     /** Whether no earlier operation of the session comes after the change by now. */

@@ -1,5 +1,7 @@
 package dev.anachron.check.register;
 
+import dev.anachron.base.BinarySearch;
+
 import dev.anachron.history.Operation;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -36,16 +38,7 @@ final class Latest {
     /** The latest operation up to and including that moment; null if there is none. */
     @Nullable
     Operation upTo(long nanos) {
-        int low = 0;
-        int high = at.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (at[middle] <= nanos) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low == 0 ? null : latest[low - 1];
+        int count = BinarySearch.first(0, at.length, i -> at[i] > nanos);
+return count == 0 ? null : latest[count - 1];
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.check.staleness;
 
+import dev.anachron.base.BinarySearch;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
@@ -124,18 +126,7 @@ public final class Atomicity {
 
     /** The number of values that some client knew before a moment. */
     private int toldBefore(long nanos) {
-        List<Cluster> inOrder = clusters.inOrder();
-        int low = 0;
-        int high = inOrder.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (inOrder.get(middle).firstReturnNanos() < nanos) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return BinarySearch.firstIndex(clusters.inOrder(), one -> one.firstReturnNanos() >= nanos);
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.anachron.check.txn;
 
+import dev.anachron.base.BinarySearch;
+
 import java.util.Arrays;
 
 /**
@@ -62,17 +64,7 @@ final class Graph {
     }
 
     private int calledAfter(Transactions on, int moment) {
-        int low = 0;
-        int high = size;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (on.call(middle) > moment) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
+        return BinarySearch.first(0, size, i -> on.call(i) > moment);
     }
 
     int size() {

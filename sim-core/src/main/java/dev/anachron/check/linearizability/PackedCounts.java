@@ -8,7 +8,7 @@ package dev.anachron.check.linearizability;
  * @param bits the bits of each count
  * @param words the words that they take
  */
-record Counts(int kinds, int bits, int words) {
+record PackedCounts(int kinds, int bits, int words) {
     private static final int SMALL_BITS = 16;
 
     /**
@@ -16,10 +16,10 @@ record Counts(int kinds, int bits, int words) {
      *
      * @param most the greatest value of any count
      */
-    static Counts of(int kinds, int most) {
+    static PackedCounts of(int kinds, int most) {
         int bits = most < 1 << (SMALL_BITS - 1) ? SMALL_BITS : Long.SIZE;
         int each = Long.SIZE / bits;
-        return new Counts(kinds, bits, (kinds + each - 1) / each);
+        return new PackedCounts(kinds, bits, (kinds + each - 1) / each);
     }
 
     /** A mask of the top bits of all counts in a word. */
