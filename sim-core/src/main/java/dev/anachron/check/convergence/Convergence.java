@@ -26,16 +26,8 @@ public final class Convergence implements Checker {
     /** An object must have been unchanged for this long. */
     public static final long QUIET_NANOS = SimTime.SECOND;
 
-    private final long quietNanos;
 
-    public Convergence() {
-        this(QUIET_NANOS);
-    }
 
-    /** A checker with another quiet time. */
-    public Convergence(long quietNanos) {
-        this.quietNanos = quietNanos;
-    }
 
     private record Reader(String client, String replica) {}
 
@@ -82,7 +74,7 @@ public final class Convergence implements Checker {
                 : Verdict.valid("In the end all agreed (" + Counts.of(judged, "object") + ").");
     }
 
-    private List<Operation> lastReads(List<Operation> operations, long calm) {
+    private static List<Operation> lastReads(List<Operation> operations, long calm) {
         long end = calm;
         for (Operation operation : operations) {
             if (!operation.isRead() && operation.outcome() != Outcome.FAIL) {
@@ -91,8 +83,8 @@ public final class Convergence implements Checker {
         }
         Map<Reader, Operation> last = new LinkedHashMap<>();
         for (Operation operation : operations) {
-            boolean late = end < SimTime.NEVER - quietNanos
-                    && (end == Long.MIN_VALUE || operation.invokedNanos() >= end + quietNanos);
+            boolean late = end < SimTime.NEVER - QUIET_NANOS
+                    && (end == Long.MIN_VALUE || operation.invokedNanos() >= end + QUIET_NANOS);
             if (operation.ok() && operation.isRead() && late) {
                 last.put(
                         new Reader(operation.client().name(), String.valueOf(operation.servedBy())),

@@ -115,7 +115,7 @@ public final class CheckerRunner {
     private static void sequential(Checker checker, Dossier run, Map<String, Verdict> verdicts) {
         if (Lattice.is(verdicts, LINEARIZABLE, Status.VALID)) {
             verdicts.put(SEQUENTIAL, Sequential.ofLinearizable(run));
-        } else if (!Lattice.followsFromWeaker(verdicts, SEQUENTIAL)) {
+        } else if (!Lattice.MAP.followsFromWeaker(verdicts, SEQUENTIAL)) {
             verdicts.put(SEQUENTIAL, checker.judge(run));
         }
     }

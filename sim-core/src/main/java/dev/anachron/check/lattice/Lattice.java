@@ -102,10 +102,6 @@ public final class Lattice {
         return MAP.has(name);
     }
 
-    /** The model of that name. */
-    public static Level level(String name) {
-        return MAP.level(name);
-    }
 
     /** All models that it implies, without itself. */
     public static SortedSet<String> implied(String name) {
@@ -135,34 +131,14 @@ public final class Lattice {
                 && (implied(name).contains(asked) || implied(asked).contains(name));
     }
 
-    /** The map as {@link LevelMap#drawn} draws it. */
-    public static Map<String, String> drawn() {
-        return MAP.drawn();
-    }
 
     /** The strongest models that hold and were tested: no other such model implies them. */
     public static List<String> strongest(Map<String, Verdict> verdicts) {
-        return strongest(verdicts, Verdict::tested);
+        return MAP.strongest(verdicts, Verdict::tested);
     }
 
-    /**
-     * The strongest models that hold: no other one of them implies them.
-     *
-     * @param counts which of the verdicts that hold count
-     */
-    public static List<String> strongest(Map<String, Verdict> verdicts, Predicate<Verdict> counts) {
-        return MAP.strongest(verdicts, counts);
-    }
 
-    /** A violated model that this one implies and that implies no other violated one. */
-    public static Optional<String> brokenBelow(Map<String, Verdict> verdicts, String name) {
-        return MAP.brokenBelow(verdicts, name);
-    }
 
-    /** Whether a weaker model is violated, too. That says more than this model's own violation. */
-    public static boolean followsFromWeaker(Map<String, Verdict> verdicts, String name) {
-        return MAP.followsFromWeaker(verdicts, name);
-    }
 
     static boolean is(Map<String, Verdict> verdicts, String name, Status status) {
         Verdict verdict = verdicts.get(name);

@@ -130,9 +130,6 @@ final class Effects {
         return effects.get(effect).blind();
     }
 
-    Command command(int effect) {
-        return effects.get(effect).command();
-    }
 
     /** The number of a state. */
     @SuppressWarnings("ReferenceEquality") // only saves looking up what is the very same
@@ -173,9 +170,6 @@ final class Effects {
         return states.get(state);
     }
 
-    int states() {
-        return states.size();
-    }
 
     /** The state after the effect, or {@link #IMPOSSIBLE}. */
     int step(int effect, int state) {

@@ -1,5 +1,7 @@
 package dev.anachron.check.linearizability;
 
+import java.util.function.Predicate;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 
@@ -75,17 +77,13 @@ final class Observed {
         return calls.stream().anyMatch(call -> call.command() instanceof Command.Append);
     }
 
-    /** A test for the type of value that a command leaves. */
-    private interface Kind {
-        boolean holds(Command command);
-    }
 
-    private static boolean all(List<Call> calls, Kind kind) {
+    private static boolean all(List<Call> calls, Predicate<Command> kind) {
         return calls.stream()
                 .map(Call::command)
                 .allMatch(command -> command.readsOnly()
                         || command instanceof Command.Delete
-                        || kind.holds(command));
+                        || kind.test(command));
     }
 
     private static boolean ofTexts(Command command) {

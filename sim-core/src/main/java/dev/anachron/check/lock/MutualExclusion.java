@@ -94,7 +94,7 @@ public final class MutualExclusion implements Checker {
                 fresh.client() + " was given the " + fresh.lock() + " with token " + fresh.token()
                         + " at " + SimTime.moment(noted.atNanos()) + ", while " + held.client()
                         + " still had it with token " + held.token() + ".",
-                List.of(evidence(held.given()), evidence(noted)));
+                List.of(Evidence.of(held.given()), Evidence.of(noted)));
     }
 
     private static Verdict invalid(List<Late> late, History history) {
@@ -106,11 +106,11 @@ public final class MutualExclusion implements Checker {
                 : howItEnded(first.own()) + SimTime.moment(ended.atNanos()) + " and ";
         String more = late.size() == 1 ? "" : " (and " + (late.size() - 1) + " more)";
         List<Evidence> evidence = new ArrayList<>();
-        evidence.add(evidence(first.own().given()));
+        evidence.add(Evidence.of(first.own().given()));
         if (ended != null) {
-            evidence.add(evidence(ended));
+            evidence.add(Evidence.of(ended));
         }
-        evidence.add(evidence(first.successor().given()));
+        evidence.add(Evidence.of(first.successor().given()));
         evidence.add(FencedWrites.evidence(first.taken(), history));
         return Verdict.invalid(
                 first.own().client() + " still wrote " + write.key() + "="
@@ -130,7 +130,4 @@ public final class MutualExclusion implements Checker {
         return hold.expired() ? "its lease had ended at " : "it had given the lock back at ";
     }
 
-    private static Evidence evidence(Noted noted) {
-        return Evidence.of(noted);
-    }
 }

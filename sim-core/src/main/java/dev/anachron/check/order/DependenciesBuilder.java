@@ -140,7 +140,7 @@ final class DependenciesBuilder {
                     operation.outcome() == Outcome.FAIL || impossible.contains(operation.id());
             if (never || operation.command().locks() || (!operation.ok() && operation.isRead())) {
                 if (never && Effect.of(operation) != null) {
-                    changes(operation).failed(operation);
+                    number(operation.command().key());
                 }
                 continue;
             }
@@ -168,9 +168,6 @@ final class DependenciesBuilder {
         });
     }
 
-    private ObjectChanges changes(Operation operation) {
-        return byObject.get(number(operation.command().key()));
-    }
 
     private void findSources() {
         source = new int[kept.size()];

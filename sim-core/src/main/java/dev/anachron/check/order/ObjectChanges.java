@@ -20,7 +20,6 @@ final class ObjectChanges {
     private final Map<Value, Integer> byValue = new LinkedHashMap<>();
     private final Map<Value, Integer> second = new LinkedHashMap<>();
     private final NavigableMap<Version, Integer> byVersion = new TreeMap<>();
-    private final Map<Value, Integer> withoutEffect = new LinkedHashMap<>();
     private @Nullable Elements elements;
     private boolean written;
     private boolean growing = true;
@@ -55,12 +54,6 @@ final class ObjectChanges {
         }
     }
 
-    void failed(Operation operation) {
-        Value written = Effect.of(operation);
-        if (written != null) {
-            withoutEffect.putIfAbsent(written, operation.id());
-        }
-    }
 
     /** Whether the object is only written as a whole, so that each read saw exactly one change. */
     boolean register() {

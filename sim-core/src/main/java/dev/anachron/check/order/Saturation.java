@@ -43,7 +43,7 @@ public final class Saturation {
         OPEN
     }
 
-    private int @Nullable [] sorted;
+    
     private @Nullable Clocks clocks;
 
     /**
@@ -75,7 +75,7 @@ public final class Saturation {
             }
         }
         for (int round = 0; round < rounds && order.edges() <= edges; round++) {
-            sorted = order.sorted();
+            int[] sorted = order.sorted();
             if (sorted == null) {
                 return Outcome.CIRCULAR;
             }
@@ -104,10 +104,6 @@ public final class Saturation {
         }
     }
 
-    /** The operations in an order that fits, after {@link Outcome#SETTLED}. */
-    public int[] sorted() {
-        return sorted == null ? new int[0] : sorted;
-    }
 
     /** The vector clocks of the order, after {@link Outcome#SETTLED}. */
     public Clocks clocks() {

@@ -124,10 +124,6 @@ public final class WriteOrder {
         return !writes.isEmpty();
     }
 
-    /** The writes of a store without a leader, in the order in which they began. */
-    public Collection<Write> writes() {
-        return writes.values();
-    }
 
     /** The committed writes, in the order in which they were committed. */
     public List<Write> committed() {

@@ -1,5 +1,7 @@
 package dev.anachron.check.txn;
 
+import java.util.function.IntConsumer;
+
 import dev.anachron.check.order.IntList;
 import dev.anachron.check.txn.CommitOrder.Sink;
 
@@ -123,18 +125,15 @@ final class SeenThroughOthers {
         }
     }
 
-    private interface Earlier {
-        void see(int transaction);
-    }
 
     /** Names the transaction before one in its session, and each that it read from, as often as it did. */
-    private void each(int transaction, Earlier sink) {
+    private void each(int transaction, IntConsumer sink) {
         if (sessions.before(transaction) != NONE) {
-            sink.see(sessions.before(transaction));
+            sink.accept(sessions.before(transaction));
         }
         for (int i = on.first(transaction); on.ok(transaction) && i < on.end(transaction); i++) {
             if (reads.saw(i) >= 0) {
-                sink.see(writers.owner(reads.saw(i)));
+                sink.accept(writers.owner(reads.saw(i)));
             }
         }
     }

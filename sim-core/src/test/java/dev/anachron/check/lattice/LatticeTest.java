@@ -171,7 +171,7 @@ class LatticeTest {
     void knowsItsModels() {
         assertThat(Lattice.has("causal")).isTrue();
         assertThat(Lattice.has("durability")).isFalse();
-        assertThatThrownBy(() -> Lattice.level("durability"))
+        assertThatThrownBy(() -> Lattice.MAP.level("durability"))
                 .hasMessage("no model is called durability");
     }
 
@@ -241,6 +241,6 @@ class LatticeTest {
         Map<String, Verdict> verdicts = Map.of(
                 "read-your-writes", Verdict.invalid("Bad.", List.of()),
                 "monotonic-reads", Verdict.valid("Fine."));
-        assertThat(Lattice.followsFromWeaker(verdicts, name)).isEqualTo(follows);
+        assertThat(Lattice.MAP.followsFromWeaker(verdicts, name)).isEqualTo(follows);
     }
 }

@@ -110,7 +110,7 @@ class ModelsReferenceTest {
 
                 ```
                 """);
-        Lattice.drawn().values().forEach(this::line);
+        Lattice.MAP.drawn().values().forEach(this::line);
         page.append("""
                 ```
 
@@ -257,7 +257,7 @@ class ModelsReferenceTest {
     }
 
     private void model(Example example) {
-        Level level = Lattice.level(example.model());
+        Level level = Lattice.MAP.level(example.model());
         line("");
         line("## " + example.model());
         line("");
