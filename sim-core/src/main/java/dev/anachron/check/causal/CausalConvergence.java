@@ -1,5 +1,7 @@
 package dev.anachron.check.causal;
 
+import dev.anachron.check.lattice.LevelMap;
+
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.AmbiguousReads;
@@ -84,9 +86,7 @@ public final class CausalConvergence implements OrderChecker {
         for (OrderChecker weaker : List.of(new MonotonicWrites(), new WritesFollowReads())) {
             Verdict verdict = weaker.decide(on);
             if (verdict.status() == Status.INVALID) {
-                return Verdict.invalid(
-                        "It includes " + weaker.name() + ", which is broken: " + verdict.reason(),
-                        verdict.evidence());
+                return LevelMap.includesBroken(weaker.name(), verdict);
             }
         }
         return null;

@@ -180,10 +180,7 @@ public final class CheckerRunner {
                     && Lattice.implied(name).contains(level.name())) {
                 verdicts.put(
                         name,
-                        Verdict.invalid(
-                                "It includes " + level.name() + ", which is broken: "
-                                        + broken.reason(),
-                                broken.evidence()));
+                        LevelMap.includesBroken(level.name(), broken));
                 return;
             }
         }

@@ -166,4 +166,9 @@ public final class LevelMap {
                 .filter(weaker -> !followsFromWeaker(verdicts, weaker))
                 .findFirst();
     }
+
+    /** The verdict on a model that implies a violated one. */
+    public static Verdict includesBroken(String weaker, Verdict broken) {
+        return Verdict.invalid("It includes " + weaker + ", which is broken: " + broken.reason(), broken.evidence());
+    }
 }

@@ -114,8 +114,7 @@ record Call(
     /** Whether there are only reads and writes. */
     static boolean plain(List<Call> calls) {
         for (Call call : calls) {
-            if (!(call.command() instanceof Command.Read
-                    || call.command() instanceof Command.Write)) {
+            if (Entries.foreign(call.command())) {
                 return false;
             }
         }

@@ -1,5 +1,8 @@
 package dev.anachron.check.linearizability;
 
+
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.ProgramOrder;
@@ -87,7 +90,7 @@ final class Entries {
         int at = WIDTH * entry;
         fields[at] = order.called(place);
         fields[at + 1] = order.answered(place);
-        fields[at + 2] = foreign ? NOTHING : content(value(operation));
+        fields[at + 2] = foreign ? NOTHING : content(Operations.writtenOrRead(operation));
         fields[at + 3] = (long) place << FLAGS
                 | (writes ? WRITES : 0)
                 | (operation.ok() ? RETURNS : 0)
@@ -104,13 +107,6 @@ final class Entries {
                 : others.computeIfAbsent(value, v -> NOTHING + 1 + others.size());
     }
 
-    /** The value that was read or written; nil counts as the empty text. */
-    private static Value value(Operation operation) {
-        Value value = operation.command() instanceof Command.Write write
-                ? write.value()
-                : operation.value();
-        return Value.isEmpty(value) ? Value.NIL : value;
-    }
 
     long called(int entry) {
         return fields[WIDTH * entry];

@@ -51,9 +51,7 @@ final class GrowingCollection {
 
     /** The operations on one object; null unless it is a set that only grows, or such a list of unique items. */
     static @Nullable GrowingCollection of(List<Operation> told) {
-        List<Operation> operations = IntStream.range(0, told.size())
-                .mapToObj(ProgramOrder.of(told)::moved)
-                .toList();
+        List<Operation> operations = ProgramOrder.moved(told);
         GrowingCollection collection = new GrowingCollection(
                 operations,
                 operations.stream().anyMatch(one -> one.command() instanceof Command.Append));
@@ -62,7 +60,7 @@ final class GrowingCollection {
                 return null;
             }
         }
-        collection.reads.sort(Comparator.comparingInt(read -> items(read).size()));
+        collection.reads.sort(Comparator.comparingInt(read -> Value.items(read.value()).size()));
         collection.conflict = collection.firstConflict();
         return collection;
     }
@@ -98,11 +96,6 @@ final class GrowingCollection {
         return operation.command() instanceof Command.Insert insert ? insert.item() : null;
     }
 
-    private static List<Value> items(Operation read) {
-        return read.value() instanceof Value.Listing listing
-                ? listing.values()
-                : Value.Items.of(read.value()).items();
-    }
 
     /** The one or two items that cannot be linearized; empty if the object is linearizable. */
     List<Value> conflictingItems() {
@@ -124,19 +117,9 @@ final class GrowingCollection {
     }
 
     private Operation restricted(Operation read) {
-        List<Value> left = items(read).stream().filter(conflict::contains).toList();
-        return new Operation(
-                read.id(),
-                read.client(),
-                read.process(),
-                read.command(),
-                read.invokedNanos(),
-                read.returnedNanos(),
-                read.outcome(),
-                left.isEmpty() ? Value.NIL : list ? new Value.Listing(left) : new Value.Items(left),
-                read.version(),
-                read.position(),
-                read.servedBy());
+        List<Value> left = Value.items(read.value()).stream().filter(conflict::contains).toList();
+        return read.part(read.command(), read.outcome(),
+                left.isEmpty() ? Value.NIL : list ? new Value.Listing(left) : new Value.Items(left));
     }
 
     private List<Value> firstConflict() {
@@ -144,7 +127,7 @@ final class GrowingCollection {
         List<Value> before = List.of();
         long readNanos = Long.MIN_VALUE;
         for (Operation read : reads) {
-            List<Value> now = items(read);
+            List<Value> now = Value.items(read.value());
             List<Value> fresh = list
                     ? now.subList(before.size(), now.size())
                     : now.stream().filter(item -> !seen.contains(item)).toList();

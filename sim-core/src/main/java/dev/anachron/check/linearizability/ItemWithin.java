@@ -23,7 +23,7 @@ record ItemWithin(Value item) implements Aspect {
                 changes.computeIfAbsent(new ItemWithin(item), unused -> new ArrayList<>())
                         .add(operation);
             } else if (operation.isRead()) {
-                within(operation.value())
+                Value.items(operation.value())
                         .forEach(read -> changes.computeIfAbsent(
                                 new ItemWithin(read), unused -> new ArrayList<>()));
             } else {
@@ -45,11 +45,6 @@ record ItemWithin(Value item) implements Aspect {
                 : null;
     }
 
-    private static List<Value> within(Value held) {
-        return held instanceof Value.Listing list
-                ? list.values()
-                : Value.Items.of(held).items();
-    }
 
     private boolean isIn(Value held) {
         return held instanceof Value.Listing list

@@ -1,5 +1,8 @@
 package dev.anachron.check.linearizability;
 
+
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 
@@ -336,6 +339,6 @@ final class JustInTimeSearch {
     }
 
     private boolean within(int state, long ceiling) {
-        return ceiling == Long.MAX_VALUE || SingleCopy.number(effects.value(state)) <= ceiling;
+        return ceiling == Long.MAX_VALUE || Operations.number(effects.value(state)) <= ceiling;
     }
 }

@@ -1,5 +1,8 @@
 package dev.anachron.check.linearizability;
 
+
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 
@@ -39,13 +42,9 @@ public final class SingleCopy implements Model {
     }
 
     private static @Nullable Value granted(Value lastToken, Value.Grant grant) {
-        return lastToken.equals(Value.NIL) || grant.token() > number(lastToken)
+        return lastToken.equals(Value.NIL) || grant.token() > Operations.number(lastToken)
                 ? Value.of(grant.token())
                 : null;
     }
 
-    /** A state as a number; nil counts as zero. */
-    static long number(Value state) {
-        return state instanceof Value.Int number ? number.number() : 0;
-    }
 }

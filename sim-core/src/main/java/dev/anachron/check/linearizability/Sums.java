@@ -1,5 +1,11 @@
 package dev.anachron.check.linearizability;
 
+
+import static dev.anachron.check.Operations.delta;
+import static dev.anachron.check.Operations.sum;
+
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
@@ -84,7 +90,7 @@ final class Sums {
         long least = delta(seer)
                 + all.stream()
                         .filter(o -> o.precedes(seer))
-                        .mapToLong(Sums::delta)
+                        .mapToLong(Operations::delta)
                         .sum();
         return sum(seer) >= least
                 ? null
@@ -97,11 +103,5 @@ final class Sums {
         return Wording.of(sentence, Stream.concat(Stream.of(others), Stream.of(seer)));
     }
 
-    private static long delta(Operation operation) {
-        return operation.command() instanceof Command.Add add ? add.delta() : 0;
-    }
 
-    private static long sum(Operation operation) {
-        return SingleCopy.number(operation.value());
-    }
 }

@@ -145,7 +145,7 @@ final class LostElements {
             return Verdict.invalid(
                     surprised.client() + " read " + surprise.text()
                             + ", which had not been added by then.",
-                    List.of(NothingLost.evidence(surprised, surprised.text())));
+                    List.of(Evidence.of(surprised)));
         }
         if (kept == 0) {
             return Verdict.untested("Nothing was read after it had been added.");
@@ -157,7 +157,7 @@ final class LostElements {
 
     private static List<Evidence> proof(Element element, Operation lastRead) {
         List<Evidence> proof = new ArrayList<>();
-        proof.add(NothingLost.evidence(element.added, element.added.text()));
+        proof.add(Evidence.of(element.added));
         Operation shown = element.lastShown;
         if (shown != null) {
             proof.add(NothingLost.evidence(shown, shown.client() + " still read it"));

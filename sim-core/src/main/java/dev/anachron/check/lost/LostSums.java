@@ -1,5 +1,10 @@
 package dev.anachron.check.lost;
 
+import dev.anachron.check.Verdict.Evidence;
+
+
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
@@ -70,7 +75,7 @@ final class LostSums {
     }
 
     private @Nullable Verdict wrong(Operation read) {
-        long shown = read.value() instanceof Value.Int number ? number.number() : 0;
+        long shown = Operations.sum(read);
         long more = shown - certain;
         if (wide ? more >= least && more <= greatest : possible.contains(more)) {
             return null;
@@ -82,6 +87,6 @@ final class LostSums {
                 read.client() + " read " + shown
                         + " in the end, but the acknowledged additions come to " + certain
                         + doubtful + ".",
-                List.of(NothingLost.evidence(read, read.text())));
+                List.of(Evidence.of(read)));
     }
 }

@@ -1,5 +1,8 @@
 package dev.anachron.check.observed;
 
+
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.order.Effect;
@@ -87,14 +90,7 @@ final class Elements implements DataType {
     /** Null for a change of the whole object. */
     private static @Nullable Value itemOf(Operation change) {
         Command command = change.command();
-        if (command instanceof Command.Insert insert) {
-            return insert.item();
-        } else if (command instanceof Command.Append append) {
-            return append.item();
-        } else if (command instanceof Command.Enqueue enqueue) {
-            return enqueue.item();
-        }
-        return command instanceof Command.Remove remove ? remove.item() : null;
+        return command instanceof Command.Remove remove ? remove.item() : Operations.addedItem(command);
     }
 
     private void count(Value value, int more) {

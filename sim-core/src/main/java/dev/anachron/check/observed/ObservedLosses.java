@@ -1,5 +1,8 @@
 package dev.anachron.check.observed;
 
+
+import dev.anachron.check.Operations;
+
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
@@ -143,7 +146,7 @@ public final class ObservedLosses {
         counter.acknowledged()
                 .forEach(one -> own.merge(
                         Recovery.node(one),
-                        one.command() instanceof Command.Add add ? add.delta() : 0L,
+                        Operations.delta(one),
                         Long::sum));
         return reads.stream().map(Operation::value).distinct().count() == 1
                 && !reads.stream()

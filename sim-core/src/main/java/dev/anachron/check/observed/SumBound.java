@@ -1,5 +1,8 @@
 package dev.anachron.check.observed;
 
+
+import dev.anachron.check.Operations;
+
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
@@ -37,7 +40,7 @@ final class SumBound {
      */
     SumBound(int sign, @Nullable Operation reset, List<Operation> additions) {
         this.sign = sign;
-        this.start = reset == null ? 0 : number(Effect.of(reset));
+        this.start = reset == null ? 0 : Operations.number(Effect.of(reset));
         this.required = steps(additions.stream()
                 .filter(one ->
                         one.ok() && amount(one) > 0 && (reset == null || reset.precedes(one)))
@@ -97,7 +100,7 @@ final class SumBound {
     /** The most that the read can contain of the required changes. */
     private long shown(Operation read) {
         int called = firstIndex(allowed, step -> step.change.invokedNanos() > read.returnedNanos());
-        return Math.max(0, sign * (number(read.value()) - start) - sum(allowed, called));
+        return Math.max(0, sign * (Operations.number(read.value()) - start) - sum(allowed, called));
     }
 
     private static long sum(List<Step> steps, int count) {
@@ -108,7 +111,4 @@ final class SumBound {
         return sign * ((Command.Add) addition.command()).delta();
     }
 
-    private static long number(@Nullable Value value) {
-        return value instanceof Value.Int known ? known.number() : 0;
-    }
 }

@@ -1,5 +1,8 @@
 package dev.anachron.check.order;
 
+
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.BinarySearch;
 
 import dev.anachron.base.Command;
@@ -92,7 +95,7 @@ final class AmbiguousAnswers {
             boolean first = slot == writers.begin(object) && change == changes[0];
             kinds[object] = first || kinds[object] == kind ? kind : Kind.OTHER;
             slots[change] = slot;
-            Value left = kind == Kind.REGISTER ? Effect.of(operation) : item(operation.command());
+            Value left = kind == Kind.REGISTER ? Effect.of(operation) : Operations.addedItem(operation.command());
             if (left != null) {
                 leaving.computeIfAbsent(List.of(object, left), unused -> new ArrayList<>(1))
                         .add(change);
@@ -122,15 +125,6 @@ final class AmbiguousAnswers {
         return Effect.of(change) == null ? Kind.COLLECTION : Kind.REGISTER;
     }
 
-    /** The item that a command puts into a collection; null for other commands. */
-    private static @Nullable Value item(Command command) {
-        if (command instanceof Command.Insert insert) {
-            return insert.item();
-        } else if (command instanceof Command.Enqueue enqueue) {
-            return enqueue.item();
-        }
-        return command instanceof Command.Append append ? append.item() : null;
-    }
 
     /** The number of changes examined so far. */
     long work() {
@@ -228,7 +222,7 @@ found.add(own[BinarySearch.first(0, own.length - 1, i -> sums[own[i]] >= least)]
     }
 
     private @Nullable Lack tooSmall(int read, int[] due) {
-        long returned = on.operation(read).value() instanceof Value.Int sum ? sum.number() : 0;
+        long returned = Operations.sum(on.operation(read));
         long least = 0;
         for (int at = 0; at < due.length; at++) {
             least += proven(due[at]);
@@ -246,7 +240,7 @@ found.add(own[BinarySearch.first(0, own.length - 1, i -> sums[own[i]] >= least)]
         return prefixes
                 ? sums[addition]
                 : sums[addition]
-                        - GrowingCounter.delta(on.operation(addition))
+                        - Operations.delta(on.operation(addition))
                         + units[slots[addition]];
     }
 
@@ -261,8 +255,8 @@ found.add(own[BinarySearch.first(0, own.length - 1, i -> sums[own[i]] >= least)]
             int earlier = through.applyAsInt(change);
             if (earlier >= 0
                     && !(on.operation(read).value() instanceof Value.Siblings)
-                    && GrowingCounter.sum(on.operation(earlier))
-                            > GrowingCounter.sum(on.operation(read))) {
+                    && Operations.sum(on.operation(earlier))
+                            > Operations.sum(on.operation(read))) {
                 return new Lack(new int[] {change}, new int[] {earlier});
             }
         }
@@ -283,7 +277,7 @@ found.add(own[BinarySearch.first(0, own.length - 1, i -> sums[own[i]] >= least)]
             for (int change : prefixes ? upTo(last).toArray() : new int[] {last}) {
                 work++;
                 Command command = on.operation(change).command();
-                Value item = item(command);
+                Value item = Operations.addedItem(command);
                 if (item != null
                         && !there.contains(item)
                         && !dequeued[object]

@@ -62,7 +62,7 @@ public final class Effect {
     }
 
     /** Treats an empty value as nil, as reads do. */
-    static Value found(Value value) {
+    public static Value found(Value value) {
         return Value.isEmpty(value) ? Value.NIL : value;
     }
 }

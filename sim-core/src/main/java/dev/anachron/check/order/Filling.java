@@ -1,5 +1,8 @@
 package dev.anachron.check.order;
 
+
+import dev.anachron.check.Operations;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -80,7 +83,7 @@ final class Filling {
         for (; placed[chain] < until; placed[chain]++) {
             int change = chains.get(chain)[placed[chain]];
             done[change] = true;
-            sum += GrowingCounter.delta(on.operation(change));
+            sum += Operations.delta(on.operation(change));
         }
         return sum;
     }
@@ -119,7 +122,7 @@ final class Filling {
         long sum = 0;
         long price = 0;
         for (int i = placed[chain]; i < changes.length && possible(changes[i], gap); i++) {
-            long delta = GrowingCounter.delta(on.operation(changes[i]));
+            long delta = Operations.delta(on.operation(changes[i]));
             sum += delta;
             price += delta * last[changes[i]] + changes[i] + salted(changes[i]);
             if (sum >= cost.length) {

@@ -1,5 +1,8 @@
 package dev.anachron.check.order;
 
+
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
@@ -64,7 +67,7 @@ final class GrowingCounter {
         this.sorted = sorted;
         this.sums = Arrays.stream(sorted)
                 .filter(this::judged)
-                .mapToLong(read -> sum(on.operation(read)))
+                .mapToLong(read -> Operations.sum(on.operation(read)))
                 .sorted()
                 .distinct()
                 .toArray();
@@ -112,13 +115,7 @@ final class GrowingCounter {
         return on.objects() == 1;
     }
 
-    static long sum(Operation read) {
-        return read.value() instanceof Value.Int number ? number.number() : 0;
-    }
 
-    static long delta(Operation change) {
-        return change.command() instanceof Command.Add add ? add.delta() : 0;
-    }
 
     /** The reason why there is no serialization; null if there may be one. */
     @Nullable
@@ -133,7 +130,7 @@ final class GrowingCounter {
     }
 
     private int gap(int read) {
-        return Arrays.binarySearch(sums, sum(on.operation(read)));
+        return Arrays.binarySearch(sums, Operations.sum(on.operation(read)));
     }
 
     /**
@@ -214,7 +211,7 @@ final class GrowingCounter {
         int[] changes = Arrays.stream(sorted).filter(on::isChange).toArray();
         long[] possible = new long[sums.length + 1];
         for (int change : changes) {
-            possible[Math.min(first[change], sums.length)] += delta(on.operation(change));
+            possible[Math.min(first[change], sums.length)] += Operations.delta(on.operation(change));
         }
         long most = 0;
         for (int gap = 0; gap < sums.length; gap++) {
@@ -228,7 +225,7 @@ final class GrowingCounter {
             long[] needed = new long[sums.length + 1];
             for (int change : changes) {
                 if (first[change] >= from && on.operation(change).ok()) {
-                    needed[last[change]] += delta(on.operation(change));
+                    needed[last[change]] += Operations.delta(on.operation(change));
                 }
             }
             long least = before(from);

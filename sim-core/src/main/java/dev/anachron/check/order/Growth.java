@@ -1,5 +1,8 @@
 package dev.anachron.check.order;
 
+
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.history.History;
@@ -45,7 +48,7 @@ public enum Growth {
     boolean reaches(Value held, Operation read) {
         return switch (this) {
             case SUM ->
-                !(held instanceof Value.Int sum) || sum.number() <= GrowingCounter.sum(read);
+                !(held instanceof Value.Int sum) || sum.number() <= Operations.sum(read);
             case TEXT ->
                 Value.Text.of(read.value())
                         .content()

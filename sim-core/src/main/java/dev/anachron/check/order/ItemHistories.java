@@ -71,18 +71,7 @@ final class ItemHistories {
     }
 
     private static Operation answered(Operation read, Value value) {
-        return new Operation(
-                read.id(),
-                read.client(),
-                read.process(),
-                read.command(),
-                read.invokedNanos(),
-                read.returnedNanos(),
-                read.outcome(),
-                value,
-                read.version(),
-                read.position(),
-                read.servedBy());
+        return read.part(read.command(), read.outcome(), value);
     }
 
     /** The verdict on a breach in the history of one item, with the whole answers of its reads. */

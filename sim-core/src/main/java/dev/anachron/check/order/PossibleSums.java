@@ -1,5 +1,8 @@
 package dev.anachron.check.order;
 
+
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
@@ -33,7 +36,7 @@ final class PossibleSums {
             if (on.isChange(i) && goal.has(i) && all[object] >= 0) {
                 boolean adds =
                         on.operation(i).command() instanceof Command.Add add && add.delta() >= 0;
-                all[object] = adds ? all[object] + GrowingCounter.delta(on.operation(i)) : -1;
+                all[object] = adds ? all[object] + Operations.delta(on.operation(i)) : -1;
             }
         }
     }
@@ -54,16 +57,16 @@ final class PossibleSums {
                 int now = chain[at];
                 int object = on.object(now);
                 for (int change : unanswered.get(now)) {
-                    later[on.object(change)] += GrowingCounter.delta(on.operation(change));
+                    later[on.object(change)] += Operations.delta(on.operation(change));
                 }
                 long possible = all[object] - (goal.order().keepsSession(now) ? later[object] : 0);
                 boolean judged = goal.judges(now) && on.operation(now).ok() && all[object] >= 0;
-                if (judged && answer(now) > possible && (first < 0 || now < first)) {
+                if (judged && Operations.sum(on.operation(now)) > possible && (first < 0 || now < first)) {
                     first = now;
                     most = possible;
                 }
                 if (on.isChange(now) && goal.order().within(now) && goal.has(now)) {
-                    later[object] += GrowingCounter.delta(on.operation(now));
+                    later[object] += Operations.delta(on.operation(now));
                 }
             }
         }
@@ -92,9 +95,6 @@ final class PossibleSums {
                 && (last > earlier || (last == earlier && later != earlier));
     }
 
-    private long answer(int i) {
-        return on.operation(i).value() instanceof Value.Int number ? number.number() : 0;
-    }
 
     private Verdict tooMuch(int answered, long most) {
         Operation operation = on.operation(answered);

@@ -1,5 +1,8 @@
 package dev.anachron.check.order;
 
+
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.Command;
 import dev.anachron.history.Operation;
 import java.util.Arrays;
@@ -48,14 +51,11 @@ final class SeenSums {
             int[] own = on.chains()[chain];
             sums[chain] = new long[own.length + 1];
             for (int i = 0; i < own.length; i++) {
-                sums[chain][i + 1] = sums[chain][i] + delta(own[i]);
+                sums[chain][i + 1] = sums[chain][i] + Operations.delta(on.operation(own[i]));
             }
         }
     }
 
-    private long delta(int operation) {
-        return on.operation(operation).command() instanceof Command.Add add ? add.delta() : 0;
-    }
 
     /** Whether such changes were found. If not, they may still exist. */
     static boolean found(Dependencies on, boolean lasting) {
@@ -87,7 +87,7 @@ final class SeenSums {
         if (on.isChange(now)) {
             known[now] = view;
         } else {
-            int[] found = view(view, GrowingCounter.sum(on.operation(now)));
+            int[] found = view(view, Operations.sum(on.operation(now)));
             if (found == null) {
                 return null;
             }

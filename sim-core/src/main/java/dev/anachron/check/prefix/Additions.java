@@ -46,9 +46,7 @@ final class Additions {
     }
 
     private static int size(Value value) {
-        return value instanceof Value.Items set
-                ? set.items().size()
-                : value instanceof Value.Listing list ? list.values().size() : 0;
+        return Value.items(value).size();
     }
 
     private static boolean begins(Value shorter, Value longer) {

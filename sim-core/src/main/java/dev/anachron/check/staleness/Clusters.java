@@ -1,5 +1,10 @@
 package dev.anachron.check.staleness;
 
+
+
+import dev.anachron.check.order.Effect;
+import dev.anachron.check.Operations;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -137,9 +142,6 @@ final class Clusters {
 
     /** The value of an operation; nil counts as the empty text. */
     private static Value value(Operation operation) {
-        Value value = operation.command() instanceof Command.Write write
-                ? write.value()
-                : operation.value();
-        return Value.isEmpty(value) ? Value.NIL : value;
+        return Effect.found(Operations.writtenOrRead(operation));
     }
 }

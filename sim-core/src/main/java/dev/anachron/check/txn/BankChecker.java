@@ -114,18 +114,15 @@ public final class BankChecker implements Checker {
                     "This is a promise about transactions that only move something, and others were made.");
         }
         List<Operation> all = judged.apply(run);
-        Verdict verdict = judgement.apply(new Balances(balances(all, initialBalance(run)), false));
-        List<Evidence> reads = new ArrayList<>();
-        for (Evidence piece : verdict.evidence()) {
-            Operation read = all.get(piece.operation());
-            reads.add(new Evidence(read.id(), read.invokedNanos(), piece.text()));
-        }
-        boolean wrong = name.equals(Balances.TOTAL) && verdict.status() == Status.INVALID;
+        Balances balances = new Balances(balances(all, initialBalance(run)), false);
+Verdict verdict = IsolationChecker.placed(judgement.apply(balances), all::get);
+        List<Evidence> reads = verdict.evidence();
+boolean wrong = name.equals(Balances.TOTAL) && verdict.status() == Status.INVALID;
         return wrong
                 ? explained(run, verdict.reason(), reads.get(reads.size() - 1))
                         .or(() -> explained(run, verdict.reason(), reads.get(0)))
                         .orElse(Verdict.invalid(verdict.reason(), reads))
-                : new Verdict(verdict.status(), verdict.reason(), reads, verdict.tested());
+                : verdict;
     }
 
     /** The transfers behind a read. The first total may be the wrong one, and not the later one. */

@@ -1,5 +1,7 @@
 package dev.anachron.check.txn;
 
+import java.util.function.IntFunction;
+
 import dev.anachron.base.Command;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
@@ -33,7 +35,7 @@ public final class IsolationChecker implements Checker {
                         IsolationJudge.BUDGET,
                         transaction -> TransactionNumbers.of(run)
                                 .of(recorded.operation(transaction).id()))
-                .forEach((level, verdict) -> verdicts.put(level, placed(verdict, recorded)));
+                .forEach((level, verdict) -> verdicts.put(level, placed(verdict, recorded::operation)));
         return verdicts;
     };
 
@@ -72,9 +74,9 @@ public final class IsolationChecker implements Checker {
     }
 
     /** A run knows the times of its operations, which a history may not. */
-    static Verdict placed(Verdict verdict, Recorded recorded) {
+    static Verdict placed(Verdict verdict, IntFunction<Operation> operations) {
         List<Evidence> evidence = verdict.evidence().stream()
-                .map(piece -> placed(piece, recorded.operation(piece.operation())))
+                .map(piece -> placed(piece, operations.apply(piece.operation())))
                 .toList();
         return new Verdict(verdict.status(), verdict.reason(), evidence, verdict.tested());
     }

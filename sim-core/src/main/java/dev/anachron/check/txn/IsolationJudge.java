@@ -257,9 +257,7 @@ public final class IsolationJudge {
             if (own != null && isShorter(own, cause)) {
                 return own;
             }
-            return Verdict.invalid(
-                    "It includes " + broken.get() + ", which is broken: " + cause.reason(),
-                    cause.evidence());
+            return LevelMap.includesBroken(broken.get(), cause);
         }
         boolean follows = free.stream()
                 .anyMatch(other -> other.equals(name) || map.implied(other).contains(name));

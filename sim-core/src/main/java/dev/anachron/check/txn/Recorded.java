@@ -98,18 +98,7 @@ public final class Recorded {
     }
 
     private static Operation failed(Operation one) {
-        return new Operation(
-                one.id(),
-                one.client(),
-                one.process(),
-                one.command(),
-                one.invokedNanos(),
-                one.returnedNanos(),
-                Outcome.FAIL,
-                one.value(),
-                one.version(),
-                one.position(),
-                one.servedBy());
+        return one.part(one.command(), Outcome.FAIL, one.value());
     }
 
     static List<Statement> statements(Operation operation) {

@@ -1,0 +1,41 @@
+package dev.anachron.check;
+
+import dev.anachron.base.Command;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.history.Operation;
+import dev.anachron.base.Value;
+
+/** What several checkers ask about a single operation. */
+public final class Operations {
+    private Operations() {}
+
+    /** What it adds to a counter; 0 for other commands. */
+    public static long delta(Operation operation) {
+        return operation.command() instanceof Command.Add add ? add.delta() : 0;
+    }
+
+    /** The number that it returned; 0 for any other answer. */
+    public static long sum(Operation operation) {
+        return number(operation.value());
+    }
+
+    /** A value as a number; any other value counts as 0. */
+    public static long number(@Nullable Value value) {
+        return value instanceof Value.Int known ? known.number() : 0;
+    }
+
+    /** The value of a write, or the answer to any other command. */
+    public static Value writtenOrRead(Operation operation) {
+        return operation.command() instanceof Command.Write write ? write.value() : operation.value();
+    }
+
+    /** The item that a command puts into a collection; null for other commands. */
+    public static @Nullable Value addedItem(Command command) {
+        if (command instanceof Command.Insert insert) {
+            return insert.item();
+        } else if (command instanceof Command.Enqueue enqueue) {
+            return enqueue.item();
+        }
+        return command instanceof Command.Append append ? append.item() : null;
+    }
+}
