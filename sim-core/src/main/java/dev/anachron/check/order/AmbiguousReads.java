@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.check.SearchResult;
+
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import java.util.Arrays;
@@ -109,7 +111,7 @@ public final class AmbiguousReads {
         Map<Integer, Integer> seen = new LinkedHashMap<>();
         for (Serialization goal : Serialization.ofViews(whole)) {
             SerializationSearch search = new SerializationSearch(goal, false);
-            if (search.run(STEPS) != SerializationSearch.Outcome.FITS) {
+            if (search.run(STEPS) != SearchResult.FITS) {
                 return null;
             }
             record(goal, search.path(), seen);

@@ -1,5 +1,8 @@
 package dev.anachron.check.order;
 
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -134,7 +137,7 @@ public final class Dependencies {
         this.change = from.change;
         this.source = from.source;
         this.shown = from.shown;
-        this.inOrder = from.inOrder();
+        this.inOrder = from.byObject(ObjectChanges::inOrder);
         this.chain = from.chain;
         this.place = from.place;
         this.chains = from.chains;
@@ -143,8 +146,8 @@ public final class Dependencies {
         this.objects = from.objects;
         this.storeBefore = from.storeBefore.toArray();
         this.storeAfter = from.storeAfter.toArray();
-        this.growing = from.growing();
-        this.registers = from.registers();
+        this.growing = from.byObject(ObjectChanges::growing);
+        this.registers = from.byObject(ObjectChanges::register);
         this.firstChangeNanos =
                 from.firstChangeNanos.stream().mapToLong(nanos -> nanos).toArray();
         this.knowledge = from.knowledge();
@@ -177,11 +180,7 @@ public final class Dependencies {
      * The last change of the same object that the client made before a change of unknown outcome.
      */
     private int changeBefore(int unknown) {
-        int found = after[unknown];
-        while (found >= 0 && !(change[found] && object[found] == object[unknown])) {
-            found = place[found] > 1 ? chains[chain[found]][place[found] - 2] : NONE;
-        }
-        return found;
+        return lastUpTo(after[unknown], i -> change[i] && object[i] == object[unknown]);
     }
 
     /** The dependencies between the operations of a run, computed once for all checkers. */
@@ -329,6 +328,30 @@ public final class Dependencies {
         return place[index];
     }
 
+    /** The operation before this one in its chain; {@link #NONE} for the first. */
+    int previous(int index) {
+        return place[index] > 1 ? chains[chain[index]][place[index] - 2] : NONE;
+    }
+
+    /** The last match in a chain, up to and including an operation; {@link #NONE} if either is missing. */
+    public int lastUpTo(int index, IntPredicate matches) {
+        int found = index;
+        while (found >= 0 && !matches.test(found)) {
+            found = previous(found);
+        }
+        return found;
+    }
+
+    /** The operations that match, in order. */
+    int[] select(IntPredicate matches) {
+        return IntStream.range(0, size()).filter(matches).toArray();
+    }
+
+    /** The operations of a session that match, in order. */
+    int[] select(int session, IntPredicate matches) {
+        return Arrays.stream(chains[session]).filter(matches).toArray();
+    }
+
     /** The number of the operation's object. */
     public int object(int index) {
         return object[index];
@@ -433,6 +456,18 @@ public final class Dependencies {
     /** Whether reads of the object also show the order of its changes. */
     public boolean inOrder(int object) {
         return inOrder[object];
+    }
+
+    /** Whether the changes that a read shows are the first ones that another read shows. */
+    boolean showsPrefix(int read, int longer) {
+        int[] all = shown(read);
+        int[] more = shown(longer);
+        for (int i = 0; i < all.length; i++) {
+            if (i >= more.length || all[i] != more[i]) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether a read saw a change, alone or as one of several. */

@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import java.util.function.Predicate;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -107,29 +109,10 @@ final class DependenciesBuilder {
                 byStore, shown.length > 0, opaque, several, ofReads, ofChanges, ofRefusals);
     }
 
-    boolean[] inOrder() {
-        boolean[] ordered = new boolean[objects];
-        for (int i = 0; i < objects; i++) {
-            Elements elements = byObject.get(i).elements();
-            ordered[i] = elements != null && elements.inOrder();
-        }
-        return ordered;
-    }
-
-    boolean[] growing() {
-        boolean[] growing = new boolean[objects];
-        for (int i = 0; i < objects; i++) {
-            growing[i] = byObject.get(i).growing();
-        }
-        return growing;
-    }
-
-    boolean[] registers() {
-        boolean[] registers = new boolean[objects];
-        for (int i = 0; i < objects; i++) {
-            registers[i] = byObject.get(i).register();
-        }
-        return registers;
+    boolean[] byObject(Predicate<ObjectChanges> property) {
+boolean[] has = new boolean[objects];
+for (int i = 0; i < objects; i++) { has[i] = property.test(byObject.get(i)); }
+return has;
     }
 
     private void keep() {

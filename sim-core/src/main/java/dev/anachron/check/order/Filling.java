@@ -145,11 +145,7 @@ final class Filling {
     }
 
     private boolean possible(int change, int gap) {
-        int before = on.after(change);
-        while (before >= 0 && !on.isChange(before)) {
-            int at = on.place(before);
-            before = at > 1 ? on.chains()[on.chain(before)][at - 2] : Dependencies.NONE;
-        }
+        int before = on.lastUpTo(on.after(change), on::isChange);
         return first[change] <= gap && (before < 0 || done[before]);
     }
 }

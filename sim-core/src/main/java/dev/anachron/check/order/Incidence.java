@@ -4,7 +4,7 @@ package dev.anachron.check.order;
  * For each operation, the numbers of the edges that start there, or of those that end there: one
  * range of an array for each operation.
  */
-final class Incidence {
+public final class Incidence {
     private final int[] begin;
     private final int[] edges;
 
@@ -23,15 +23,15 @@ final class Incidence {
         }
     }
 
-    int begin(int operation) {
+    public int begin(int operation) {
         return begin[operation];
     }
 
-    int end(int operation) {
+    public int end(int operation) {
         return begin[operation + 1];
     }
 
-    int edge(int at) {
+    public int edge(int at) {
         return edges[at];
     }
 }

@@ -78,9 +78,7 @@ final class ItemHistories {
     static Verdict breach(Dependencies set, Value item, List<Evidence> proof) {
         BitSet ids = new BitSet();
         proof.forEach(piece -> ids.set(piece.operation()));
-        int[] named = IntStream.range(0, set.size())
-                .filter(i -> ids.get(set.operation(i).id()))
-                .toArray();
+        int[] named = set.select(i -> ids.get(set.operation(i).id()));
         String reads = Arrays.stream(named)
                 .mapToObj(set::operation)
                 .filter(Operation::isRead)

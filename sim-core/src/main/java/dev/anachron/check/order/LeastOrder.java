@@ -18,9 +18,7 @@ final class LeastOrder {
         if (guarantee == Guarantee.MONOTONIC_WRITES) {
             return Serialization.ofObject(order.withObjects(), reads);
         }
-        for (int at = 1; at < reads.length; at++) {
-            order.add(reads[at - 1], reads[at], Order.GIVEN);
-        }
+        order.addPath(reads, Order.GIVEN);
         BitSet own = guarantee == Guarantee.READ_YOUR_WRITES
                 ? addOwnChanges(order, reads)
                 : new BitSet();

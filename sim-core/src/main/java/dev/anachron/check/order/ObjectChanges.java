@@ -70,6 +70,12 @@ final class ObjectChanges {
         return tell ? elements : null;
     }
 
+    /** Whether reads also show the order of the changes. */
+    boolean inOrder() {
+        Elements shown = elements();
+        return shown != null && shown.inOrder();
+    }
+
     /** Why reads of the object do not tell which changes they saw, as a sentence. */
     String silence(String key) {
         return elements == null || written

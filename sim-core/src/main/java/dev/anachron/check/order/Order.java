@@ -46,7 +46,7 @@ public final class Order {
         if (chain.length == 0) {
             return;
         }
-        int last = previousWithin(on.after(chain[0]));
+        int last = on.lastUpTo(on.after(chain[0]), this::within);
         if (last >= 0 && within[chain[0]]) {
             add(last, chain[0], GIVEN);
         }
@@ -62,14 +62,6 @@ public final class Order {
         }
     }
 
-    private int previousWithin(int operation) {
-        int found = operation;
-        while (found >= 0 && !within[found]) {
-            int place = on.place(found);
-            found = place > 1 ? on.chains()[on.chain(found)][place - 2] : Dependencies.NONE;
-        }
-        return found;
-    }
 
     /**
      * All operations, each after the previous one of its session and after the change that it saw.
@@ -229,6 +221,13 @@ public final class Order {
         why.add(reason);
     }
 
+    /** Adds an edge from each of these operations to the next. */
+    void addPath(int[] operations, int reason) {
+        for (int i = 1; i < operations.length; i++) {
+            add(operations[i - 1], operations[i], reason);
+        }
+    }
+
     public int edges() {
         return from.size();
     }
@@ -273,7 +272,7 @@ public final class Order {
         return new Incidence(on.size(), to);
     }
 
-    Incidence byStart() {
+    public Incidence byStart() {
         return new Incidence(on.size(), from);
     }
 

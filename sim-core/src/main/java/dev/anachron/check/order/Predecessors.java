@@ -117,7 +117,7 @@ final class Predecessors {
     /** The previous operation of the same client. */
     private int previous(int operation) {
         if (on.place(operation) > 1) {
-            return on.chains()[on.chain(operation)][on.place(operation) - 2];
+            return on.previous(operation);
         }
         int after = on.after(operation);
         boolean own = after >= 0

@@ -243,7 +243,7 @@ public final class Propagation {
                 until++;
             }
             Order order = with(demanded, from, until);
-            int[] showing = ReadsOfGrowingObjects.reads(on, on.chains()[session]);
+            int[] showing = on.select(session, on::shows);
             if (showing.length > 0) {
                 order = order.with(ReadsOfGrowingObjects.listed(on, showing));
             }

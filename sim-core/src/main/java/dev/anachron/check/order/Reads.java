@@ -15,37 +15,19 @@ public final class Reads {
      * The operations of all sessions of which it is certain which single change they saw, if any.
      */
     public static int[] binding(Dependencies on) {
-        IntList found = new IntList();
-        for (int i = 0; i < on.size(); i++) {
-            if (on.binds(i)) {
-                found.add(i);
-            }
-        }
-        return found.toArray();
+return on.select(on::binds);
     }
 
     /** The operations that tell all that they saw: no change, one or several. */
     public static int[] telling(Dependencies on) {
-        IntList found = new IntList();
-        for (int i = 0; i < on.size(); i++) {
-            if (on.binds(i) || on.shows(i)) {
-                found.add(i);
-            }
-        }
-        return found.toArray();
+return on.select(i -> on.binds(i) || on.shows(i));
     }
 
     /**
      * The operations of one session of which it is certain which single change they saw, if any.
      */
     public static int[] binding(Dependencies on, int session) {
-        IntList found = new IntList();
-        for (int operation : on.chains()[session]) {
-            if (on.binds(operation)) {
-                found.add(operation);
-            }
-        }
-        return found.toArray();
+return on.select(session, on::binds);
     }
 
     /** {@code 1 read}, {@code 2 reads}. */

@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,24 +36,10 @@ public final class ReadsOfGrowingObjects {
         this.shownBy = new int[on.size()];
     }
 
-    /** The reads among these operations that show several changes. */
-    public static int[] reads(Dependencies on, int[] operations) {
-        IntList found = new IntList();
-        for (int operation : operations) {
-            if (on.shows(operation)) {
-                found.add(operation);
-            }
-        }
-        return found.toArray();
-    }
 
     /** The reads of all sessions that show several changes. */
     public static int[] reads(Dependencies on) {
-        int[] all = new int[on.size()];
-        for (int i = 0; i < all.length; i++) {
-            all[i] = i;
-        }
-        return reads(on, all);
+        return on.select(on::shows);
     }
 
     /**
@@ -59,17 +47,7 @@ public final class ReadsOfGrowingObjects {
      * before the changes that it lacks.
      */
     public static void around(Order order, Writers writers, int[] reads) {
-        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order, writers);
-        for (int read : reads) {
-            shown.mark(read);
-            for (int slot = shown.begin(read); slot < shown.end(read); slot++) {
-                int lacking = shown.firstLacking(read, slot);
-                if (lacking >= 0) {
-                    order.add(read, lacking, read);
-                }
-            }
-        }
-        shown.inOrder(reads);
+new ReadsOfGrowingObjects(order, writers).beforeLacking(reads, null);
     }
 
     /**
@@ -79,19 +57,24 @@ public final class ReadsOfGrowingObjects {
      */
     public static void amongKnown(Order order, Writers writers, int[] reads, Clocks clocks) {
         ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order, writers);
+        shown.beforeLacking(reads, clocks);
+        for (int session = 0; session < shown.on.sessions(); session++) {
+            shown.onlyAtTheEnd(session);
+        }
+    }
+
+    /** Puts each read before the changes that it lacks; with clocks, only before those in its past. */
+    private void beforeLacking(int[] reads, @Nullable Clocks clocks) {
         for (int read : reads) {
-            shown.mark(read);
-            for (int slot = shown.begin(read); slot < shown.end(read); slot++) {
-                int lacking = shown.firstLacking(read, slot);
-                if (lacking >= 0 && clocks.precedes(lacking, read)) {
+            mark(read);
+            for (int slot = begin(read); slot < end(read); slot++) {
+                int lacking = firstLacking(read, slot);
+                if (lacking >= 0 && (clocks == null || clocks.precedes(lacking, read))) {
                     order.add(read, lacking, read);
                 }
             }
         }
-        shown.inOrder(reads);
-        for (int session = 0; session < shown.on.sessions(); session++) {
-            shown.onlyAtTheEnd(session);
-        }
+        inOrder(reads);
     }
 
     /**
@@ -100,11 +83,11 @@ public final class ReadsOfGrowingObjects {
      */
     private void onlyAtTheEnd(int session) {
         int[] last = new int[on.objects()];
-        for (int read : reads(on, on.chains()[session])) {
+        for (int read : on.select(session, on::shows)) {
             int before = last[on.object(read)] - 1;
             last[on.object(read)] = read + 1;
             int[] old = before < 0 ? new int[0] : on.shown(before);
-            if (old.length > 0 && on.inOrder(on.object(read)) && !begins(before, read)) {
+            if (old.length > 0 && on.inOrder(on.object(read)) && !on.showsPrefix(before, read)) {
                 mark(before);
                 for (int change : on.shown(read)) {
                     if (shownBy[change] != before + 1) {
@@ -214,35 +197,18 @@ public final class ReadsOfGrowingObjects {
                     telling.add(read);
                     longest[object] = read + 1;
                 }
-            } else if (longest[object] == 0 || !begins(read, longest[object] - 1)) {
+            } else if (longest[object] == 0 || !on.showsPrefix(read, longest[object] - 1)) {
                 telling.add(read);
-                addInOrder(read);
+                order.addPath(on.shown(read), read);
                 longest[object] = longest[object] == 0 ? read + 1 : longest[object];
             }
         }
         return telling.toArray();
     }
 
-    /** Whether a list is the beginning of a longer one. */
-    private boolean begins(int read, int longer) {
-        int[] all = on.shown(read);
-        int[] more = on.shown(longer);
-        for (int i = 0; i < all.length; i++) {
-            if (i >= more.length || all[i] != more[i]) {
-                return false;
-            }
-        }
-        return true;
-    }
 
     private boolean same(int read, int other) {
-        return on.shown(read).length == on.shown(other).length && begins(read, other);
+        return on.shown(read).length == on.shown(other).length && on.showsPrefix(read, other);
     }
 
-    private void addInOrder(int read) {
-        int[] all = on.shown(read);
-        for (int i = 1; i < all.length; i++) {
-            order.add(all[i - 1], all[i], read);
-        }
-    }
 }

@@ -1,5 +1,9 @@
 package dev.anachron.check.order;
 
+import java.util.function.IntFunction;
+
+import java.util.stream.IntStream;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -59,6 +63,10 @@ public final class Serialization {
         return new Serialization(order, in, asked, growth);
     }
 
+    private static List<Serialization> perSession(Dependencies whole, IntFunction<Serialization> ofSession) {
+        return IntStream.range(0, whole.sessions()).mapToObj(ofSession).toList();
+    }
+
     /** For sequential consistency: all operations, each session in order. */
     public static List<Serialization> ofAll(Dependencies whole) {
         return List.of(of(Order.causal(whole), i -> true, i -> true));
@@ -69,15 +77,7 @@ public final class Serialization {
      * in order. Only the session's own answers must be right.
      */
     public static List<Serialization> ofViews(Dependencies whole) {
-        List<Serialization> rows = new ArrayList<>();
-        for (int session = 0; session < whole.sessions(); session++) {
-            int own = session;
-            rows.add(of(
-                    Order.ofView(whole, own),
-                    i -> whole.isChange(i) || whole.chain(i) == own,
-                    i -> whole.chain(i) == own));
-        }
-        return rows;
+return perSession(whole, session -> of(Order.ofView(whole, session), i -> whole.isChange(i) || whole.chain(i) == session, i -> whole.chain(i) == session));
     }
 
     /**
@@ -96,11 +96,7 @@ public final class Serialization {
      * and of the session's reads at any place that fits.
      */
     public static List<Serialization> ofWrites(Dependencies whole) {
-        List<Serialization> rows = new ArrayList<>();
-        for (int session = 0; session < whole.sessions(); session++) {
-            rows.add(ofReads(Order.ofChanges(whole), session));
-        }
-        return rows;
+return perSession(whole, session -> ofReads(Order.ofChanges(whole), session));
     }
 
     /**
@@ -108,21 +104,11 @@ public final class Serialization {
      * that none lacks what came before a change that an earlier one saw.
      */
     public static List<Serialization> ofWritesAndReads(Dependencies whole) {
-        List<Serialization> rows = new ArrayList<>();
-        for (int session = 0; session < whole.sessions(); session++) {
-            int own = session;
-            IntPredicate reads = i -> whole.chain(i) == own && Answers.reads(whole, i);
-            Order order = Order.ofChanges(whole).amongAll();
-            int last = Dependencies.NONE;
-            for (int read : Arrays.stream(whole.chains()[own]).filter(reads).toArray()) {
-                if (last >= 0) {
-                    order.add(last, read, Order.GIVEN);
-                }
-                last = read;
-            }
-            rows.add(of(order, i -> whole.isChange(i) || reads.test(i), reads));
-        }
-        return rows;
+return perSession(whole, session -> {
+IntPredicate reads = i -> whole.chain(i) == session && Answers.reads(whole, i);
+Order order = Order.ofChanges(whole).amongAll();
+order.addPath(whole.select(session, reads), Order.GIVEN);
+return of(order, i -> whole.isChange(i) || reads.test(i), reads);});
     }
 
     /**
@@ -130,21 +116,10 @@ public final class Serialization {
      * The changes of one object by one client are in order, too.
      */
     public static List<Serialization> ofReads(Dependencies whole) {
-        List<Serialization> rows = new ArrayList<>();
-        for (int session = 0; session < whole.sessions(); session++) {
-            Order order = Order.empty(whole).withObjects();
-            int last = Dependencies.NONE;
-            for (int own : whole.chains()[session]) {
-                if (whole.operation(own).isRead()) {
-                    if (last >= 0) {
-                        order.add(last, own, Order.GIVEN);
-                    }
-                    last = own;
-                }
-            }
-            rows.add(ofReads(order, session));
-        }
-        return rows;
+return perSession(whole, session -> {
+Order order = Order.empty(whole).withObjects();
+order.addPath(whole.select(session, i -> whole.operation(i).isRead()), Order.GIVEN);
+return ofReads(order, session);});
     }
 
     /**
@@ -153,9 +128,8 @@ public final class Serialization {
      * next change of the register. The changes of one object by one client are in order, too.
      */
     public static List<Serialization> ofOwnChanges(Dependencies whole) {
-        List<Serialization> rows = new ArrayList<>();
         int[] last = new int[whole.objects()];
-        for (int session = 0; session < whole.sessions(); session++) {
+return perSession(whole, session -> {
             Order order = Order.empty(whole).withObjects();
             Arrays.fill(last, Dependencies.NONE);
             for (int own : whole.chains()[session]) {
@@ -169,9 +143,7 @@ public final class Serialization {
                 }
             }
             addNextChanges(order, whole.chains()[session]);
-            rows.add(ofReads(order, session));
-        }
-        return rows;
+            return ofReads(order, session);});
     }
 
     private static void addNextChanges(Order order, int[] chain) {

@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.check.SearchResult;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.linearizability.SingleCopy;
@@ -24,12 +26,6 @@ import org.jspecify.annotations.Nullable;
  * placed: those that are left can follow at the end.
  */
 final class SerializationSearch {
-    /** FITS: a serialization was found; NONE: there is none; OPEN: the budget was used up. */
-    enum Outcome {
-        FITS,
-        NONE,
-        OPEN
-    }
 
     private static final long REMEMBERED = 4_000_000;
     private static final int NEVER = Integer.MAX_VALUE;
@@ -163,12 +159,12 @@ final class SerializationSearch {
     }
 
     /** Searches with at most {@code budget} steps. */
-    Outcome run(long budget) {
+    SearchResult run(long budget) {
         List<Choice> choices = new ArrayList<>();
         while (true) {
             placeWhatChangesNothing();
             if (required == 0) {
-                return Outcome.FITS;
+                return SearchResult.FITS;
             }
             boolean hopeless =
                     hopeless() || dead.contains(new State(marks, done, Arrays.asList(held)));
@@ -178,12 +174,12 @@ final class SerializationSearch {
                 retreat(next);
                 choices.remove(choices.size() - 1);
                 if (choices.isEmpty()) {
-                    return Outcome.NONE;
+                    return SearchResult.NONE;
                 }
                 next = choices.get(choices.size() - 1);
             }
             if (steps > budget) {
-                return Outcome.OPEN;
+                return SearchResult.OPEN;
             }
             retreat(next);
             place(next.changes[next.tried++]);
@@ -313,8 +309,7 @@ final class SerializationSearch {
     }
 
     private void takeBack() {
-        int i = path.last();
-        path.cut(path.size() - 1);
+        int i = path.removeLast();
         held[on.object(i)] = overwritten.remove(overwritten.size() - 1);
         done.clear(i);
         marks ^= mark(i);

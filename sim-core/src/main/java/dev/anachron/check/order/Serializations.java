@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.check.SearchResult;
+
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 
@@ -69,19 +71,19 @@ final class Serializations {
 
     private Verdict searched(Serialization goal) {
         SerializationSearch search = new SerializationSearch(goal, false);
-        SerializationSearch.Outcome outcome = run(search);
-        if (outcome == SerializationSearch.Outcome.FITS) {
+        SearchResult outcome = run(search);
+        if (outcome == SearchResult.FITS) {
             return FOUND;
         }
         if (hasUnknownSwaps(goal)) {
             search = new SerializationSearch(goal, true);
             outcome = run(search);
         }
-        return outcome == SerializationSearch.Outcome.NONE ? none(goal, search.steps()) : OPEN;
+        return outcome == SearchResult.NONE ? none(goal, search.steps()) : OPEN;
     }
 
-    private SerializationSearch.Outcome run(SerializationSearch search) {
-        SerializationSearch.Outcome outcome = search.run(Math.min(steps, left));
+    private SearchResult run(SerializationSearch search) {
+        SearchResult outcome = search.run(Math.min(steps, left));
         left -= search.steps();
         return outcome;
     }
@@ -98,14 +100,8 @@ final class Serializations {
 
     private static Verdict none(Serialization goal, long steps) {
         Dependencies on = goal.order().dependencies();
-        IntList named = new IntList();
-        for (int i = 0; i < on.size(); i++) {
-            if (goal.has(i)) {
-                named.add(i);
-            }
-        }
         return Verdict.invalid(
                 "No order of the changes explains the answers (" + steps + " steps tried).",
-                Witness.evidence(on, named.toArray()));
+                Witness.evidence(on, on.select(goal::has)));
     }
 }

@@ -91,9 +91,7 @@ public final class SessionSearch {
         }
         Serializations search = new Serializations(STEPS);
         for (int session = 0; session < object.sessions(); session++) {
-            int[] reads = Arrays.stream(object.chains()[session])
-                    .filter(own -> object.operation(own).isRead())
-                    .toArray();
+            int[] reads = object.select(session, own -> object.operation(own).isRead());
             Verdict broken = reads.length == 0 ? null : ofReads(object, reads, search);
             if (broken != null) {
                 return broken;

@@ -45,7 +45,7 @@ public final class ShownPredecessors {
         ShownPredecessors shown = new ShownPredecessors(demanded);
 
         for (int session = 0; found == null && session < on.sessions(); session++) {
-            int[] reads = ReadsOfGrowingObjects.reads(on, on.chains()[session]);
+            int[] reads = on.select(session, on::shows);
             if (reads.length > 0 && !shown.fitOneView(reads, rule)) {
                 found = rule == Propagation.Rule.EARLIER_CHANGES
                         ? shown.ofWriters(reads)

@@ -95,7 +95,7 @@ public final class Testable {
             if (place == 1) {
                 continue;
             }
-            int previous = on.chains()[on.chain(read)][place - 2];
+            int previous = on.previous(read);
             for (int slot = writers.begin(on.object(read));
                     slot < writers.end(on.object(read));
                     slot++) {

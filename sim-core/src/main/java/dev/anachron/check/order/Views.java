@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.check.SearchResult;
+
 import dev.anachron.base.BinarySearch;
 
 import dev.anachron.check.Verdict;
@@ -69,12 +71,6 @@ public final class Views {
     /** How many pasts the last call of {@link #raise} extended. */
     private int raisedNow;
 
-    /** The result for one session. */
-    private enum Outcome {
-        FITS,
-        BROKEN,
-        OPEN
-    }
 
     /**
      * Prepares to judge sessions by an order of changes without a cycle.
@@ -110,7 +106,7 @@ public final class Views {
         for (int session = 0; session < on.sessions(); session++) {
             Order order = known.apply(session);
             ReadsOfGrowingObjects.around(
-                    order, writers, ReadsOfGrowingObjects.reads(on, on.chains()[session]));
+                    order, writers, on.select(session, on::shows));
             Saturation.Outcome outcome = new Saturation(
                             order, writers, Reads.binding(on, session), false)
                     .run(ROUNDS, EDGES);
@@ -129,7 +125,7 @@ public final class Views {
         int session = 0;
         while (session < on.sessions() && broken < 0) {
             switch (judge(session)) {
-                case BROKEN -> broken = session;
+                case NONE -> broken = session;
                 case OPEN -> {
                     open = true;
                     before.cut(firstEdge[session]);
@@ -186,7 +182,7 @@ public final class Views {
      * Finds the past of each operation of a session. Whether the edges found form a cycle is
      * checked later, by {@link #circular}.
      */
-    private Outcome judge(int session) {
+    private SearchResult judge(int session) {
         own = on.chains()[session];
         pasts = new int[own.length][];
         judged = new int[own.length][];
@@ -200,16 +196,16 @@ public final class Views {
                 if (on.binds(own[at])) {
                     int raised = demand(at);
                     if (raised == IMPOSSIBLE) {
-                        return Outcome.BROKEN;
+                        return SearchResult.NONE;
                     }
                     changed |= raised > 0;
                 }
             }
             if (work > budget()) {
-                return Outcome.OPEN;
+                return SearchResult.OPEN;
             }
         }
-        return Outcome.FITS;
+        return SearchResult.FITS;
     }
 
     /** Starts with the past that follows from the changes that the session saw. */

@@ -1,5 +1,9 @@
 package dev.anachron.check.sequential;
 
+import dev.anachron.check.order.Incidence;
+
+import dev.anachron.check.SearchResult;
+
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.IntList;
 import dev.anachron.check.order.Order;
@@ -15,19 +19,12 @@ import java.util.Set;
  * nowhere is not tried again.
  */
 final class InterleavingSearch {
-    /** The result of a search. */
-    enum Outcome {
-        FITS,
-        NONE,
-        OPEN
-    }
 
     private static final int REMEMBERED = 20_000_000;
 
     private final Dependencies on;
     private final Order order;
-    private final int[] begin;
-    private final int[] later;
+    private final Incidence out;
     private final int[] open;
     private final int[] readers;
     private final int[] initialReaders;
@@ -65,8 +62,7 @@ final class InterleavingSearch {
         this.order = order;
         this.on = order.dependencies();
         int size = on.size();
-        this.begin = new int[size + 1];
-        this.later = new int[order.edges()];
+        this.out = order.byStart();
         this.open = new int[size];
         this.readers = new int[size];
         this.initialReaders = new int[on.objects()];
@@ -82,36 +78,23 @@ final class InterleavingSearch {
                 initialReaders[on.object(i)]++;
             }
         }
-        index();
+        for (int edge = 0; edge < order.edges(); edge++) { open[order.to(edge)]++; }
     }
 
-    private void index() {
-        for (int edge = 0; edge < later.length; edge++) {
-            begin[order.from(edge) + 1]++;
-            open[order.to(edge)]++;
-        }
-        for (int i = 0; i < on.size(); i++) {
-            begin[i + 1] += begin[i];
-        }
-        int[] free = begin.clone();
-        for (int edge = 0; edge < later.length; edge++) {
-            later[free[order.from(edge)]++] = order.to(edge);
-        }
-    }
 
     long steps() {
         return steps;
     }
 
     /** A choice: the length of the path, and the chain that was tried last. */
-    Outcome run(long budget) {
+    SearchResult run(long budget) {
         IntList lengths = new IntList();
         IntList tried = new IntList();
         int next = Dependencies.NONE;
         while (true) {
             readAll();
             if (path.size() == on.size()) {
-                return Outcome.FITS;
+                return SearchResult.FITS;
             }
             boolean known = next < 0 && dead.contains(state());
             int chain = known ? Dependencies.NONE : choice(next);
@@ -125,18 +108,16 @@ final class InterleavingSearch {
                     dead.add(state());
                 }
                 if (lengths.size() == 0) {
-                    return Outcome.NONE;
+                    return SearchResult.NONE;
                 }
-                int length = lengths.last();
-                lengths.cut(lengths.size() - 1);
-                next = tried.last();
-                tried.cut(tried.size() - 1);
+                int length = lengths.removeLast();
+                next = tried.removeLast();
                 while (path.size() > length) {
                     undo();
                 }
             }
             if (steps > budget) {
-                return Outcome.OPEN;
+                return SearchResult.OPEN;
             }
         }
     }
@@ -209,20 +190,18 @@ final class InterleavingSearch {
         if (on.isChange(operation) && read[on.object(operation)]) {
             current[on.object(operation)] = operation;
         }
-        for (int at = begin[operation]; at < begin[operation + 1]; at++) {
-            open[later[at]]--;
+        for (int at = out.begin(operation); at < out.end(operation); at++) {
+            open[order.to(out.edge(at))]--;
         }
     }
 
     private void undo() {
-        int operation = path.last();
-        path.cut(path.size() - 1);
+        int operation = path.removeLast();
         done[on.chain(operation)]--;
         count(operation, 1);
-        current[on.object(operation)] = overwritten.last();
-        overwritten.cut(overwritten.size() - 1);
-        for (int at = begin[operation]; at < begin[operation + 1]; at++) {
-            open[later[at]]++;
+        current[on.object(operation)] = overwritten.removeLast();
+        for (int at = out.begin(operation); at < out.end(operation); at++) {
+            open[order.to(out.edge(at))]++;
         }
     }
 

@@ -46,7 +46,7 @@ public final class WritesFollowReads implements OrderChecker {
          */
         private void follow(int[] chain) {
             int lastRead =
-                    chain.length == 0 ? Dependencies.NONE : lastReadBefore(on.after(chain[0]));
+                    chain.length == 0 ? Dependencies.NONE : on.lastUpTo(on.after(chain[0]), i -> !on.isChange(i));
             boolean found = false;
             IntList sources = new IntList();
             IntList readers = new IntList();
@@ -75,14 +75,7 @@ public final class WritesFollowReads implements OrderChecker {
             }
         }
 
-        private int lastReadBefore(int operation) {
-            int found = operation;
-            while (found >= 0 && on.isChange(found)) {
-                int place = on.place(found);
-                found = place > 1 ? on.chains()[on.chain(found)][place - 2] : Dependencies.NONE;
-            }
-            return found;
-        }
+        
     }
 
     /** The simplest breach: a change that the store keeps before the one that its client had read. */

@@ -27,16 +27,7 @@ final class Anomalies {
 
     /** Whether an anomaly breaks one of these levels, or a level that one of them implies. */
     boolean breakAny(LevelMap map) {
-        for (Level level : map.levels()) {
-            Set<String> implied = Isolation.MAP.implied(level.name());
-            for (Phenomenon what : found.keySet()) {
-                if (what.breaks().contains(level.name())
-                        || !Collections.disjoint(what.breaks(), implied)) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return map.levels().stream().anyMatch(level -> found.keySet().stream().anyMatch(what -> what.violates(level.name())));
     }
 
     /** The anomalies, in the order of {@link Phenomenon}. */

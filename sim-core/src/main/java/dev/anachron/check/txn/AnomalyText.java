@@ -1,5 +1,7 @@
 package dev.anachron.check.txn;
 
+import dev.anachron.base.SimTime;
+
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.txn.Cycle.Step;
@@ -31,7 +33,6 @@ final class AnomalyText {
     /** The reason names this many steps of a longer cycle; the evidence has all. */
     private static final int TOLD = 20;
 
-    private static final long MILLISECOND = 1_000_000;
 
     private final Transactions on;
     private final Writers writers;
@@ -413,7 +414,7 @@ final class AnomalyText {
         };
         return new Evidence(
                 transaction,
-                on.call(transaction) * MILLISECOND,
+                on.call(transaction) * SimTime.MILLI,
                 "T" + number + ", " + on.client(transaction) + ": " + String.join(", ", told) + more
                         + outcome);
     }

@@ -1,5 +1,7 @@
 package dev.anachron.check.txn;
 
+import dev.anachron.check.SearchResult;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -12,12 +14,6 @@ import java.util.List;
  * tried, first one in which the transactions could have run.
  */
 final class Arranging {
-    /** The result. */
-    enum Outcome {
-        FITS,
-        NONE,
-        OPEN
-    }
 
     private final VersionOrderProblem puzzle;
     private final Rules rules;
@@ -45,43 +41,43 @@ final class Arranging {
         return budget;
     }
 
-    Outcome run() {
+    SearchResult run() {
         return solve(order);
     }
 
-    private Outcome solve(List<BitSet> start) {
+    private SearchResult solve(List<BitSet> start) {
         List<BitSet> later = copy(start);
         if (!saturate(later)) {
-            return Outcome.NONE;
+            return SearchResult.NONE;
         }
         if (budget < 0) {
-            return Outcome.OPEN;
+            return SearchResult.OPEN;
         }
         for (boolean byPlace : List.of(true, false)) {
             List<BitSet> whole = copy(later);
             complete(whole, byPlace);
             if (rules.follow(whole)) {
                 order = whole;
-                return Outcome.FITS;
+                return SearchResult.FITS;
             }
             budget -= rules.steps();
             rules.follow(later);
         }
         int[] open = undecided(later);
         if (open.length == 0) {
-            return Outcome.NONE;
+            return SearchResult.NONE;
         }
         boolean doubt = false;
         for (int turn = 0; turn < 2; turn++) {
             List<BitSet> tried = copy(later);
             before(tried, open[turn], open[1 - turn]);
-            Outcome outcome = solve(tried);
-            if (outcome == Outcome.FITS) {
+            SearchResult outcome = solve(tried);
+            if (outcome == SearchResult.FITS) {
                 return outcome;
             }
-            doubt |= outcome == Outcome.OPEN;
+            doubt |= outcome == SearchResult.OPEN;
         }
-        return doubt ? Outcome.OPEN : Outcome.NONE;
+        return doubt ? SearchResult.OPEN : SearchResult.NONE;
     }
 
     private static List<BitSet> copy(List<BitSet> later) {

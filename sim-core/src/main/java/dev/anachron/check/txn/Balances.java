@@ -1,5 +1,7 @@
 package dev.anachron.check.txn;
 
+import dev.anachron.base.SimTime;
+
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.txn.Transactions.Kind;
@@ -22,7 +24,6 @@ public final class Balances {
 
     public static final String COVERED = "no-overdraft";
 
-    private static final long MILLISECOND = 1_000_000;
     private static final int NONE = -1;
     /** The text of a balance that is not there. */
     private static final String NOTHING = "nil";
@@ -214,7 +215,7 @@ public final class Balances {
                 .collect(Collectors.joining(", "));
         return new Evidence(
                 transaction,
-                on.call(transaction) * MILLISECOND,
+                on.call(transaction) * SimTime.MILLI,
                 on.client(transaction) + " read " + (balances.isEmpty() ? "no account" : balances)
                         + "; in all " + sums[transaction]);
     }

@@ -84,9 +84,9 @@ final class CommitOrder {
             int loose = versions.loose(one);
             for (int place = versions.begin(one) + 1; place < versions.end(one); place++) {
                 int before = Math.min(place, loose) - 1;
-                int earlier = before < versions.begin(one) ? -1 : owner(before);
-                if (earlier >= 0 && earlier != owner(place)) {
-                    sink.edge(earlier, owner(place), Edge.WW.label(one));
+                int earlier = before < versions.begin(one) ? -1 : versions.owner(before);
+                if (earlier >= 0 && earlier != versions.owner(place)) {
+                    sink.edge(earlier, versions.owner(place), Edge.WW.label(one));
                 }
             }
         }
@@ -95,9 +95,6 @@ final class CommitOrder {
         }
     }
 
-    private int owner(int place) {
-        return writers.owner(versions.writer(place));
-    }
 
     Graph graph() {
         return graph;
@@ -117,7 +114,7 @@ final class CommitOrder {
             if (end - begin > 1) {
                 long[] sorted = new long[end - begin];
                 for (int i = begin; i < end; i++) {
-                    sorted[i - begin] = (long) components.at(owner(i)) << 32 | chain[i];
+                    sorted[i - begin] = (long) components.at(versions.owner(i)) << 32 | chain[i];
                 }
                 Arrays.sort(sorted);
                 for (int i = begin; i < end; i++) {

@@ -1,7 +1,8 @@
 package dev.anachron.check.txn;
 
+import dev.anachron.check.SearchResult;
+
 import dev.anachron.check.Verdict;
-import dev.anachron.check.txn.Arranging.Outcome;
 import dev.anachron.check.txn.Deduction.Proof;
 import dev.anachron.check.txn.Isolation.Forbids;
 import java.util.BitSet;
@@ -146,7 +147,7 @@ final class Contradiction {
                         .toArray();
                 Arranging without =
                         new Arranging(puzzles.apply(fewer), level, Math.min(steps, STEPS));
-                boolean none = without.run() == Outcome.NONE;
+                boolean none = without.run() == SearchResult.NONE;
                 steps -= Math.min(steps, STEPS) - without.left();
                 if (steps <= 0) {
                     return none ? fewer : left;

@@ -18,21 +18,14 @@ final class Cycles {
     private final Graph graph;
     private final Components within;
     private final CycleAutomaton walk;
-    private final int[] depth;
-    private final int[] reachedFrom;
-    private final int[] reachedBy;
-    private final IntList queue = new IntList();
+    private final BreadthFirstSearch paths;
     private long steps;
 
     private Cycles(Graph graph, Components within) {
         this.graph = graph;
         this.within = within;
         this.walk = within.walk();
-        int places = graph.size() * walk.states();
-        this.depth = new int[places];
-        this.reachedFrom = new int[places];
-        this.reachedBy = new int[places];
-        Arrays.fill(depth, NONE);
+        this.paths = new BreadthFirstSearch(graph, walk.states());
     }
 
     /**
@@ -46,7 +39,7 @@ final class Cycles {
     private Cycle search() {
         Cycle best = null;
         int shortest = Integer.MAX_VALUE;
-        for (int start = 0; start < depth.length && shortest > 2; start++) {
+        for (int start = 0; start < graph.size() * walk.states() && shortest > 2; start++) {
             if (within.size(within.at(start)) > 1 && (best == null || steps < STEPS)) {
                 Cycle found = from(start, shortest);
                 if (found != null) {
@@ -62,20 +55,7 @@ final class Cycles {
     }
 
     private @Nullable Cycle from(int start, int shorterThan) {
-        queue.cut(0);
-        queue.add(start);
-        depth[start] = 0;
-        Cycle found = null;
-        for (int at = 0; at < queue.size() && found == null; at++) {
-            int place = queue.get(at);
-            if (depth[place] + 1 < shorterThan) {
-                found = spread(place, start);
-            }
-        }
-        for (int at = 0; at < queue.size(); at++) {
-            depth[queue.get(at)] = NONE;
-        }
-        return found;
+        return paths.from(start, shorterThan, place -> spread(place, start));
     }
 
     private @Nullable Cycle spread(int place, int start) {
@@ -90,30 +70,11 @@ final class Cycles {
                 continue;
             }
             if (next == start) {
-                return back(place, edge, start);
+                return new Cycle(List.copyOf(paths.path(place, edge)));
             }
-            if (depth[next] == NONE) {
-                depth[next] = depth[place] + 1;
-                reachedFrom[next] = place;
-                reachedBy[next] = edge;
-                queue.add(next);
-            }
+            paths.reach(place, edge, next);
         }
         return null;
     }
 
-    private Cycle back(int last, int edge, int start) {
-        Deque<Step> steps = new ArrayDeque<>();
-        int place = last;
-        int by = edge;
-        while (true) {
-            int from = place / walk.states();
-            steps.addFirst(new Step(from, graph.to(from, by), graph.label(from, by)));
-            if (place == start) {
-                return new Cycle(List.copyOf(steps));
-            }
-            by = reachedBy[place];
-            place = reachedFrom[place];
-        }
-    }
 }

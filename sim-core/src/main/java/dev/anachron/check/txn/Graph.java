@@ -100,4 +100,8 @@ final class Graph {
         int at = first[from] + edge;
         return at < first[from + 1] ? label[at] : Edge.TIME.label();
     }
+
+    Cycle.Step step(int from, int edge) {
+ return new Cycle.Step(from, to(from, edge), label(from, edge));
+    }
 }

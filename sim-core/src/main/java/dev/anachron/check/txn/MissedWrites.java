@@ -29,10 +29,7 @@ final class MissedWrites {
     private final CycleAutomaton others;
 
     private final int[] position;
-    private final int[] depth;
-    private final int[] reachedFrom;
-    private final int[] reachedBy;
-    private final IntList queue = new IntList();
+    private final BreadthFirstSearch paths;
     private long budget;
 
     /**
@@ -58,10 +55,7 @@ final class MissedWrites {
         this.others = CycleAutomaton.of(Forbids.WRITES_AND_READS, level.time());
         this.budget = budget;
         this.position = positions();
-        this.depth = new int[2 * on.size()];
-        this.reachedFrom = new int[2 * on.size()];
-        this.reachedBy = new int[2 * on.size()];
-        Arrays.fill(depth, NONE);
+        this.paths = new BreadthFirstSearch(graph, 2);
     }
 
     /**
@@ -140,22 +134,10 @@ final class MissedWrites {
     }
 
     private @Nullable Cycle from(int reader, int edge, int shorterThan) {
-        int label = graph.label(reader, edge);
-        int start = 2 * graph.to(reader, edge);
-        queue.cut(0);
-        queue.add(start);
-        depth[start] = 1;
-        Cycle found = null;
-        for (int at = 0; at < queue.size() && found == null; at++) {
-            int place = queue.get(at);
-            if (depth[place] + 1 < shorterThan) {
-                found = spread(place, reader, edge, Edge.key(label));
-            }
-        }
-        for (int at = 0; at < queue.size(); at++) {
-            depth[queue.get(at)] = NONE;
-        }
-        return found;
+        int key = Edge.key(graph.label(reader, edge));
+int start = 2 * graph.to(reader, edge);
+// The missed write is one step of the cycle already.
+return paths.from(start, shorterThan - 1, place -> spread(place, reader, edge, key));
     }
 
     private @Nullable Cycle spread(int place, int reader, int missed, int key) {
@@ -170,15 +152,11 @@ final class MissedWrites {
             if (state == NONE || position[to] > position[reader]) {
                 continue;
             }
-            if (to == reader) {
-                if (closes(state, from, edge, reader, missed)) {
-                    return back(place, edge, reader, missed);
-                }
-            } else if (depth[2 * to + state] == NONE) {
-                depth[2 * to + state] = depth[place] + 1;
-                reachedFrom[2 * to + state] = place;
-                reachedBy[2 * to + state] = edge;
-                queue.add(2 * to + state);
+            if (to != reader) { paths.reach(place, edge, 2 * to + state);
+} else if (closes(state, from, edge, reader, missed)) {
+Deque<Step> steps = paths.path(place, edge);
+steps.addFirst(graph.step(reader, missed));
+return new Cycle(List.copyOf(steps));
             }
         }
         return null;
@@ -257,21 +235,4 @@ final class MissedWrites {
         return false;
     }
 
-    private Cycle back(int last, int edge, int reader, int missed) {
-        Deque<Step> steps = new ArrayDeque<>();
-        int place = last;
-        int by = edge;
-        int start = 2 * graph.to(reader, missed);
-        while (true) {
-            int from = place / 2;
-            steps.addFirst(new Step(from, graph.to(from, by), graph.label(from, by)));
-            if (place == start) {
-                steps.addFirst(
-                        new Step(reader, graph.to(reader, missed), graph.label(reader, missed)));
-                return new Cycle(List.copyOf(steps));
-            }
-            by = reachedBy[place];
-            place = reachedFrom[place];
-        }
-    }
 }

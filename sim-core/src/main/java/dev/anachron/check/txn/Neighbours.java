@@ -82,7 +82,7 @@ final class Neighbours {
     private OptionalInt lastBefore(int transaction, int key, Isolation level) {
         return IntStream.range(versions.begin(key), versions.end(key))
                 .map(place -> versions.begin(key) + versions.end(key) - 1 - place)
-                .map(place -> writers.owner(versions.writer(place)))
+                .map(versions::owner)
                 .filter(writer -> level.time() == Time.REAL
                         ? ordering.graph().returnedBefore(writer, transaction)
                         : writer < transaction && on.session(writer) == on.session(transaction))

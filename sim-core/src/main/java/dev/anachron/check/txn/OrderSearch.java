@@ -1,8 +1,9 @@
 package dev.anachron.check.txn;
 
+import dev.anachron.check.SearchResult;
+
 import dev.anachron.check.Verdict;
 import dev.anachron.check.lattice.LevelMap;
-import dev.anachron.check.txn.Arranging.Outcome;
 import dev.anachron.check.txn.Isolation.Forbids;
 import dev.anachron.check.txn.Isolation.Time;
 import java.util.ArrayList;
@@ -204,7 +205,7 @@ final class OrderSearch {
             int[] few = near.few(level, cycle);
             if (few.length <= FEW
                     && new Arranging(puzzle(few, new BitSet(), new BitSet()), level, left).run()
-                            == Outcome.NONE) {
+                            == SearchResult.NONE) {
                 return impossible(level, few);
             }
             int[] chain = arranged().chain().clone();
@@ -218,15 +219,15 @@ final class OrderSearch {
                 }
                 Arranging repair = new Arranging(puzzle(some, around, around), level, left);
                 BitSet fixed = around;
-                if (around.isEmpty() || repair.run() != Outcome.FITS) {
+                if (around.isEmpty() || repair.run() != SearchResult.FITS) {
                     fixed = new BitSet();
                     repair = new Arranging(puzzle(some, around, fixed), level, left);
-                    Outcome outcome = repair.run();
-                    if (outcome == Outcome.NONE) {
+                    SearchResult outcome = repair.run();
+                    if (outcome == SearchResult.NONE) {
                         IntStream.of(some).forEach(around::set);
                         return impossible(level, around.stream().toArray());
                     }
-                    if (outcome == Outcome.OPEN) {
+                    if (outcome == SearchResult.OPEN) {
                         return tooLong();
                     }
                     rearranged.or(around);

@@ -41,13 +41,10 @@ final class Precedence implements Graph.Edges {
     private void written(int key, Graph.Sink sink) {
         int label = Edge.WW.label(key);
         for (int place = versions.begin(key) + 1; place < versions.end(key); place++) {
-            edge(owner(place - 1), owner(place), label, sink);
+            edge(versions.owner(place - 1), versions.owner(place), label, sink);
         }
     }
 
-    private int owner(int place) {
-        return writers.owner(versions.writer(place));
-    }
 
     private void read(int read, int reader, Graph.Sink sink) {
         int key = on.key(read);
@@ -62,7 +59,7 @@ final class Precedence implements Graph.Edges {
         }
         if (next < versions.end(key)) {
             boolean condition = on.byCondition(read);
-            edge(reader, owner(next), (condition ? Edge.CONDITION : Edge.RW).label(key), sink);
+            edge(reader, versions.owner(next), (condition ? Edge.CONDITION : Edge.RW).label(key), sink);
         }
     }
 

@@ -200,14 +200,7 @@ final class Reads {
         if (writer == LongTable.NONE || !on.failed(writers.owner(writer))) {
             return false;
         }
-        anomalies.add(
-                Phenomenon.ABORTED_READ,
-                name -> name.apply(2) + " read " + on.values().text(element) + " in "
-                        + on.keyName(on.key(read))
-                        + ", which " + name.apply(1) + " had appended, but " + name.apply(1)
-                        + " aborted.",
-                writers.owner(writer),
-                writers.owner(read));
+        Versions.abortedRead(on, writers, read, writer, anomalies);
         return true;
     }
 

@@ -180,13 +180,7 @@ final class Rules {
     boolean forbids(int one, int other, List<BitSet> later) {
         int from = puzzle.writer(other);
         int to = puzzle.writer(one);
-        int written = Edge.WW.label(puzzle.key(one));
-        for (int state = 0; state < walk.states(); state++) {
-            int after = walk.next(state, written);
-            if (after != CycleAutomaton.NO && reach.leads(from, after, to, state)) {
-                return true;
-            }
-        }
+        if (closes(to, from, Edge.WW.label(puzzle.key(one)))) { return true; }
         if (level.forbids() == Forbids.ONE_MISSED && reach.leads(from, 0, to, 1)) {
             return true;
         }
@@ -205,10 +199,14 @@ final class Rules {
         if (level.forbids() == Forbids.ONE_MISSED) {
             return reach.leads(writer, 0, read.reader(), 0);
         }
-        int label = label(read, 0);
+        return closes(read.reader(), writer, label(read, 0));
+    }
+
+    /** Whether a new edge would close a forbidden cycle. */
+    private boolean closes(int start, int end, int label) {
         for (int state = 0; state < walk.states(); state++) {
             int after = walk.next(state, label);
-            if (after != CycleAutomaton.NO && reach.leads(writer, after, read.reader(), state)) {
+            if (after != CycleAutomaton.NO && reach.leads(end, after, start, state)) {
                 return true;
             }
         }

@@ -157,8 +157,7 @@ final class SerialRun {
 
     private void swap(int late, int early) {
         while (store.hasRun(early)) {
-            store.undo(order.last());
-            order.cut(order.size() - 1);
+            store.undo(order.removeLast());
         }
         required.computeIfAbsent(early, any -> new TreeSet<>()).add(late);
     }

@@ -96,8 +96,7 @@ final class SerialStore {
     void undo(int transaction) {
         for (int i = on.end(transaction) - 1; i >= on.first(transaction); i--) {
             if (makesVersion(i)) {
-                current[on.key(i)] = replaced.last();
-                replaced.cut(replaced.size() - 1);
+                current[on.key(i)] = replaced.removeLast();
                 writes.putBack(i);
             }
         }
@@ -156,7 +155,7 @@ final class SerialStore {
         }
         int known = Math.min(versions.place(write), versions.loose(key)) - 1;
         if (before < known) {
-            return writers.owner(versions.writer(known));
+            return versions.owner(known);
         }
         int reader = reader(key, transaction);
         return reader == NONE ? earlierWriter(write, transaction) : reader;

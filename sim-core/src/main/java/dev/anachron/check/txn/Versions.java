@@ -190,13 +190,7 @@ final class Versions {
                 unwritten(on, read, value, reader, anomalies);
             } else if (on.failed(writers.owner(writer))) {
                 aborted = writer;
-                anomalies.add(
-                        Phenomenon.ABORTED_READ,
-                        name -> name.apply(2) + " read " + on.values().text(value) + " in "
-                                + on.keyName(key) + ", which " + name.apply(1)
-                                + " had appended, but " + name.apply(1) + " aborted.",
-                        writers.owner(writer),
-                        reader);
+                abortedRead(on, writers, read, writer, anomalies);
             } else if (known[writer]) {
                 anomalies.add(
                         Phenomenon.DUPLICATE_ELEMENTS,
@@ -237,6 +231,13 @@ final class Versions {
             }
         }
         return count;
+    }
+
+    /** Notes an element of a list that an aborted transaction appended. */
+    static void abortedRead(Transactions on, Writers writers, int read, int append, Anomalies anomalies) {
+        anomalies.add(Phenomenon.ABORTED_READ,
+            name -> name.apply(2) + " read " + on.values().text(on.value(append)) + " in " + on.keyName(on.key(read)) + ", which " + name.apply(1) + " had appended, but " + name.apply(1) + " aborted.",
+            writers.owner(append), writers.owner(read));
     }
 
     /** Notes an element of a list that no transaction appended. */
@@ -310,6 +311,11 @@ final class Versions {
 
     int writer(int place) {
         return chain[place];
+    }
+
+    /** The transaction that wrote the version at a place. */
+    int owner(int place) {
+        return writers.owner(chain[place]);
     }
 
     /** The place of the version that an operation wrote; {@link #NONE} if it made none. */

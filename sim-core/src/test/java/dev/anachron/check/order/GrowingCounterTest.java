@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.check.SearchResult;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Command;
@@ -8,7 +10,6 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.order.SerializationSearch.Outcome;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -51,18 +52,18 @@ class GrowingCounterTest {
             Serialization row, Function<Dependencies, List<Serialization>> model) {
         GrowingCounter counter = GrowingCounter.of(row);
         assertThat(counter).isNotNull();
-        Outcome truth = new SerializationSearch(row, false).run(100_000);
+        SearchResult truth = new SerializationSearch(row, false).run(100_000);
         String text = row.order().dependencies().history().operations().toString();
         Verdict refuted = counter.refuted();
         if (refuted != null) {
-            assertThat(truth).as(text).isEqualTo(Outcome.NONE);
+            assertThat(truth).as(text).isEqualTo(SearchResult.NONE);
             assertThat(possible(named(row, refuted), model))
                     .as(() -> "the evidence alone: " + refuted + " of " + text)
                     .isFalse();
             return "refuted";
         }
         if (counter.fits()) {
-            assertThat(truth).as(text).isEqualTo(Outcome.FITS);
+            assertThat(truth).as(text).isEqualTo(SearchResult.FITS);
             return "fits";
         }
         return "open";
@@ -71,7 +72,7 @@ class GrowingCounterTest {
     private static boolean possible(
             List<Operation> operations, Function<Dependencies, List<Serialization>> model) {
         return model.apply(built(operations)).stream()
-                .allMatch(row -> new SerializationSearch(row, false).run(100_000) == Outcome.FITS);
+                .allMatch(row -> new SerializationSearch(row, false).run(100_000) == SearchResult.FITS);
     }
 
     private static List<Operation> named(Serialization row, Verdict verdict) {
@@ -134,7 +135,7 @@ class GrowingCounterTest {
                 for (Serialization row : Serialization.ofViews(on)) {
                     assertThat(new SerializationSearch(row, false).run(100_000))
                             .as(on.history().operations().toString())
-                            .isEqualTo(Outcome.FITS);
+                            .isEqualTo(SearchResult.FITS);
                 }
             }
         }

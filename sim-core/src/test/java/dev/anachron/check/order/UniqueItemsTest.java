@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.check.SearchResult;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Command;
@@ -8,7 +10,6 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.order.SerializationSearch.Outcome;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -51,17 +52,17 @@ class UniqueItemsTest {
     private static String conclusion(Serialization row, List<Operation> operations, int model) {
         UniqueItems carts = UniqueItems.of(row);
         assertThat(carts).isNotNull();
-        Outcome truth = new SerializationSearch(row, false).run(100_000);
+        SearchResult truth = new SerializationSearch(row, false).run(100_000);
         Verdict refuted = carts.refuted();
         if (refuted != null) {
-            assertThat(truth).as(operations::toString).isEqualTo(Outcome.NONE);
+            assertThat(truth).as(operations::toString).isEqualTo(SearchResult.NONE);
             assertThat(possible(named(operations, refuted), model))
                     .as(() -> "the evidence alone: " + refuted + " of " + operations)
                     .isFalse();
             return "refuted";
         }
         if (carts.fits()) {
-            assertThat(truth).as(operations::toString).isEqualTo(Outcome.FITS);
+            assertThat(truth).as(operations::toString).isEqualTo(SearchResult.FITS);
             return "fits";
         }
         return "open";
@@ -86,7 +87,7 @@ class UniqueItemsTest {
 
     private static boolean possible(List<Operation> operations, int model) {
         return MODELS.get(model).apply(built(operations)).stream()
-                .allMatch(row -> new SerializationSearch(row, false).run(100_000) == Outcome.FITS);
+                .allMatch(row -> new SerializationSearch(row, false).run(100_000) == SearchResult.FITS);
     }
 
     private static List<Operation> named(List<Operation> operations, Verdict verdict) {

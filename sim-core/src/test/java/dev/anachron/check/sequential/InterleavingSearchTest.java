@@ -1,5 +1,7 @@
 package dev.anachron.check.sequential;
 
+import dev.anachron.check.SearchResult;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.RandomStream;
@@ -38,7 +40,7 @@ class InterleavingSearchTest {
         assertThat(search(history).run(AMPLE))
                 .as(() -> history.operations().toString())
                 .isEqualTo(
-                        fits ? InterleavingSearch.Outcome.FITS : InterleavingSearch.Outcome.NONE);
+                        fits ? SearchResult.FITS : SearchResult.NONE);
         fitting += fits ? 1 : 0;
     }
 
@@ -51,13 +53,13 @@ class InterleavingSearchTest {
         FITS | 318 | c3 write y=1 [0,9]; c2 write y=2 [0,9]; c2 write x=3 [10,19]; c2 write y=4 [20,29]; c1 write x=5 [0,9]; c1 write x=6 [10,19]; c2 read y → 1 [30,39]; c3 write x=7 [10,19]; c2 write x=8 [40,49]; c3 write x=9 [20,29]
         NONE | 877 | c3 write y=1 [0,9]; c3 write y=2 [10,19]; c1 write y=3 [0,9]; c3 write x=4 [20,29]; c3 write x=5 [30,39]; c3 read y → 7 [40,49]; c2 write y=6 [0,9]; c3 write y=7 [50,59]; c1 write y=8 [10,19]; c1 write x=9 [20,29]
         """)
-    void endsWithinItsBudget(InterleavingSearch.Outcome outcome, long steps, String text) {
+    void endsWithinItsBudget(SearchResult outcome, long steps, String text) {
         History history = HistoryText.parse(text.replace(";", "\n"));
         InterleavingSearch search = search(history);
         assertThat(search.run(AMPLE)).isEqualTo(outcome);
         assertThat(search.steps()).isEqualTo(steps);
         assertThat(search(history).run(steps)).isEqualTo(outcome);
-        assertThat(search(history).run(steps / 2)).isEqualTo(InterleavingSearch.Outcome.OPEN);
+        assertThat(search(history).run(steps / 2)).isEqualTo(SearchResult.OPEN);
     }
 
     @ParameterizedTest
