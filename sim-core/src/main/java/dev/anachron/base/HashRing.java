@@ -39,8 +39,9 @@ final class HashRing {
     /** The owner of the first place at or after that of the key, round the ring. */
     String ownerOf(String key) {
         long place = place(key);
-        int next = BinarySearch.first(0, places.length, i -> Long.compareUnsigned(places[i], place) >= 0);
-return owners[next == places.length ? 0 : next];
+        int next = BinarySearch.first(
+                0, places.length, i -> Long.compareUnsigned(places[i], place) >= 0);
+        return owners[next == places.length ? 0 : next];
     }
 
     /**

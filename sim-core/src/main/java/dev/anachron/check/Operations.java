@@ -1,9 +1,10 @@
 package dev.anachron.check;
 
 import dev.anachron.base.Command;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
 import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+
+import org.jspecify.annotations.Nullable;
 
 /** What several checkers ask about a single operation. */
 public final class Operations {
@@ -26,7 +27,9 @@ public final class Operations {
 
     /** The value of a write, or the answer to any other command. */
     public static Value writtenOrRead(Operation operation) {
-        return operation.command() instanceof Command.Write write ? write.value() : operation.value();
+        return operation.command() instanceof Command.Write write
+                ? write.value()
+                : operation.value();
     }
 
     /** The item that a command puts into a collection; null for other commands. */

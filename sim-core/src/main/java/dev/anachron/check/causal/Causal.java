@@ -10,7 +10,6 @@ import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.Testable;
 import dev.anachron.check.order.Views;
 import dev.anachron.check.order.Witness;
-import dev.anachron.check.order.Writers;
 
 /**
  * Causal memory (Ahamad, Neiger, Burns, Kohli and Hutto, "Causal memory: definitions,
@@ -47,17 +46,14 @@ public final class Causal implements OrderChecker {
         if (sorted == null) {
             return Witness.circular(order);
         }
-        Writers writers = on.writers();
         Clocks clocks = Clocks.of(order, sorted);
-        Views views = new Views(order, sorted, clocks, writers);
+        Views views = new Views(order, sorted, clocks);
         Verdict missing = views.missing(session -> Order.causal(on).withSums());
-        return missing != null ? missing : kept(on, clocks, writers);
+        return missing != null ? missing : kept(on, clocks);
     }
 
-    private static Verdict kept(Dependencies on, Clocks clocks, Writers writers) {
-        int[] reads = Reads.telling(on);
-        return Testable.before(on, reads, clocks, writers)
-                ? Reads.kept(on, true, Reads.count(reads) + " each fit what its client knew.")
-                : Reads.kept(on, false, "no client read anything of which it had heard before.");
+    private static Verdict kept(Dependencies on, Clocks clocks) {
+        return Reads.allFit(
+                on, reads -> Testable.before(on, reads, clocks), "each fit what its client knew.");
     }
 }

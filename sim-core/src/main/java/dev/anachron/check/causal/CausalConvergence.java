@@ -1,9 +1,8 @@
 package dev.anachron.check.causal;
 
-import dev.anachron.check.lattice.LevelMap;
-
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.order.AmbiguousReads;
 import dev.anachron.check.order.Clocks;
 import dev.anachron.check.order.Dependencies;
@@ -14,7 +13,6 @@ import dev.anachron.check.order.ReadsOfGrowingObjects;
 import dev.anachron.check.order.Saturation;
 import dev.anachron.check.order.Testable;
 import dev.anachron.check.order.Witness;
-import dev.anachron.check.order.Writers;
 import dev.anachron.check.session.MonotonicWrites;
 import dev.anachron.check.session.WritesFollowReads;
 import java.util.List;
@@ -61,10 +59,9 @@ public final class CausalConvergence implements OrderChecker {
             return Witness.circular(order);
         }
         Clocks clocks = Clocks.of(order, sorted);
-        Writers writers = on.writers();
         int[] reads = Reads.binding(on);
-        new Saturation(order, writers, reads, false).once(clocks);
-        ReadsOfGrowingObjects.amongKnown(order, writers, ReadsOfGrowingObjects.reads(on), clocks);
+        new Saturation(order, reads, false).once(clocks);
+        ReadsOfGrowingObjects.amongKnown(order, ReadsOfGrowingObjects.reads(on), clocks);
         if (order.sorted() == null) {
             return Witness.circular(order);
         }
@@ -72,10 +69,8 @@ public final class CausalConvergence implements OrderChecker {
         if (demanded != null) {
             return demanded;
         }
-        int[] telling = Reads.telling(on);
-        return Testable.before(on, telling, clocks, writers)
-                ? Reads.kept(on, true, Reads.count(telling) + " each fit one order of all changes.")
-                : Reads.kept(on, false, "no client read anything of which it had heard before.");
+        return Reads.allFit(
+                on, all -> Testable.before(on, all, clocks), "each fit one order of all changes.");
     }
 
     /**

@@ -1,24 +1,18 @@
 package dev.anachron.check.clock;
 
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The Clock Condition (Lamport, 1978): if a happened before b, then the time of a is less. */
-public final class ClockCondition implements Checker {
+public final class ClockCondition extends AbstractChecker {
     static final Verdict NOBODY_COUNTS =
             Verdict.untested("Nothing to judge: no node gives its events a logical time.");
 
-    @Override
-    public String name() {
-        return "clock-condition";
-    }
-
-    @Override
-    public String promise() {
-        return "If one event happened before another, its logical time is less.";
+    public ClockCondition() {
+        super("clock-condition", "If one event happened before another, its logical time is less.");
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.anachron.check.clock;
 
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import java.util.List;
@@ -11,15 +11,11 @@ import org.jspecify.annotations.Nullable;
  * systems", 1993): a happened before b if, and only if, the time of a is less. Vector clocks
  * satisfy it. Lamport's clock satisfies, and promises, only the first half.
  */
-public final class StrongClockCondition implements Checker {
-    @Override
-    public String name() {
-        return "strong-clock-condition";
-    }
-
-    @Override
-    public String promise() {
-        return "One event's logical time is less than another's just when it happened before it.";
+public final class StrongClockCondition extends AbstractChecker {
+    public StrongClockCondition() {
+        super(
+                "strong-clock-condition",
+                "One event's logical time is less than another's just when it happened before it.");
     }
 
     @Override

@@ -1,10 +1,8 @@
 package dev.anachron.check.convergence;
 
-
 import dev.anachron.base.Counts;
-
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -22,23 +20,16 @@ import org.jspecify.annotations.Nullable;
  * all reads return the same value. Of each client, and of each replica that answered it, the last
  * read counts.
  */
-public final class Convergence implements Checker {
+public final class Convergence extends AbstractChecker {
     /** An object must have been unchanged for this long. */
     public static final long QUIET_NANOS = SimTime.SECOND;
 
-
-
-
     private record Reader(String client, String replica) {}
 
-    @Override
-    public String name() {
-        return "convergence";
-    }
-
-    @Override
-    public String promise() {
-        return "A second after the last change of an object and the last fault, all who read it agree.";
+    public Convergence() {
+        super(
+                "convergence",
+                "A second after the last change of an object and the last fault, all who read it agree.");
     }
 
     @Override

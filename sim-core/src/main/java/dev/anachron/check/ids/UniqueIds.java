@@ -2,7 +2,7 @@ package dev.anachron.check.ids;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -14,15 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /** No id is given twice, as in Jepsen's checker {@code unique-ids}. */
-public final class UniqueIds implements Checker {
-    @Override
-    public String name() {
-        return "unique-ids";
-    }
-
-    @Override
-    public String promise() {
-        return "No two operations get the same id.";
+public final class UniqueIds extends AbstractChecker {
+    public UniqueIds() {
+        super("unique-ids", "No two operations get the same id.");
     }
 
     @Override

@@ -1,22 +1,18 @@
 package dev.anachron.check.kafka;
 
 import dev.anachron.base.LogRequest;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 
 /** The promise of Maelstrom's workload {@code kafka}; {@link LogAnomalies} has its rules. */
-public final class OrderedLogs implements Checker {
-    @Override
-    public String name() {
-        return "ordered-logs";
-    }
-
-    @Override
-    public String promise() {
-        return "Each message of a log has one offset, polls return the messages in this order without a gap, and none is lost.";
+public final class OrderedLogs extends AbstractChecker {
+    public OrderedLogs() {
+        super(
+                "ordered-logs",
+                "Each message of a log has one offset, polls return the messages in this order without a gap, and none is lost.");
     }
 
     @Override

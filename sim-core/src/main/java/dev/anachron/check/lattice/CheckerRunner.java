@@ -178,9 +178,7 @@ public final class CheckerRunner {
             if (broken != null
                     && broken.status() == Status.INVALID
                     && Lattice.implied(name).contains(level.name())) {
-                verdicts.put(
-                        name,
-                        LevelMap.includesBroken(level.name(), broken));
+                verdicts.put(name, LevelMap.includesBroken(level.name(), broken));
                 return;
             }
         }

@@ -7,9 +7,7 @@ import dev.anachron.check.lattice.Level.Availability;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
-import java.util.function.Predicate;
 
 /**
  * The consistency models, the implications between them, and the conclusions for verdicts: no
@@ -102,7 +100,6 @@ public final class Lattice {
         return MAP.has(name);
     }
 
-
     /** All models that it implies, without itself. */
     public static SortedSet<String> implied(String name) {
         return MAP.implied(name);
@@ -131,14 +128,10 @@ public final class Lattice {
                 && (implied(name).contains(asked) || implied(asked).contains(name));
     }
 
-
     /** The strongest models that hold and were tested: no other such model implies them. */
     public static List<String> strongest(Map<String, Verdict> verdicts) {
         return MAP.strongest(verdicts, Verdict::tested);
     }
-
-
-
 
     static boolean is(Map<String, Verdict> verdicts, String name, Status status) {
         Verdict verdict = verdicts.get(name);

@@ -169,6 +169,8 @@ public final class LevelMap {
 
     /** The verdict on a model that implies a violated one. */
     public static Verdict includesBroken(String weaker, Verdict broken) {
-        return Verdict.invalid("It includes " + weaker + ", which is broken: " + broken.reason(), broken.evidence());
+        return Verdict.invalid(
+                "It includes " + weaker + ", which is broken: " + broken.reason(),
+                broken.evidence());
     }
 }

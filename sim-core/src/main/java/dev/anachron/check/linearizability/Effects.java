@@ -130,7 +130,6 @@ final class Effects {
         return effects.get(effect).blind();
     }
 
-
     /** The number of a state. */
     @SuppressWarnings("ReferenceEquality") // only saves looking up what is the very same
     int state(Value value) {
@@ -169,7 +168,6 @@ final class Effects {
     Value value(int state) {
         return states.get(state);
     }
-
 
     /** The state after the effect, or {@link #IMPOSSIBLE}. */
     int step(int effect, int state) {

@@ -1,10 +1,8 @@
 package dev.anachron.check.linearizability;
 
-
-import dev.anachron.check.Operations;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.check.ProgramOrder;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -106,7 +104,6 @@ final class Entries {
                 ? NOTHING
                 : others.computeIfAbsent(value, v -> NOTHING + 1 + others.size());
     }
-
 
     long called(int entry) {
         return fields[WIDTH * entry];

@@ -12,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +59,8 @@ final class GrowingCollection {
                 return null;
             }
         }
-        collection.reads.sort(Comparator.comparingInt(read -> Value.items(read.value()).size()));
+        collection.reads.sort(
+                Comparator.comparingInt(read -> Value.items(read.value()).size()));
         collection.conflict = collection.firstConflict();
         return collection;
     }
@@ -96,7 +96,6 @@ final class GrowingCollection {
         return operation.command() instanceof Command.Insert insert ? insert.item() : null;
     }
 
-
     /** The one or two items that cannot be linearized; empty if the object is linearizable. */
     List<Value> conflictingItems() {
         return conflict;
@@ -117,9 +116,14 @@ final class GrowingCollection {
     }
 
     private Operation restricted(Operation read) {
-        List<Value> left = Value.items(read.value()).stream().filter(conflict::contains).toList();
-        return read.part(read.command(), read.outcome(),
-                left.isEmpty() ? Value.NIL : list ? new Value.Listing(left) : new Value.Items(left));
+        List<Value> left =
+                Value.items(read.value()).stream().filter(conflict::contains).toList();
+        return read.part(
+                read.command(),
+                read.outcome(),
+                left.isEmpty()
+                        ? Value.NIL
+                        : list ? new Value.Listing(left) : new Value.Items(left));
     }
 
     private List<Value> firstConflict() {

@@ -45,7 +45,6 @@ record ItemWithin(Value item) implements Aspect {
                 : null;
     }
 
-
     private boolean isIn(Value held) {
         return held instanceof Value.Listing list
                 ? list.values().contains(item)

@@ -1,10 +1,8 @@
 package dev.anachron.check.linearizability;
 
-
-import dev.anachron.check.Operations;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 
 import java.util.Arrays;
 import java.util.BitSet;

@@ -1,12 +1,11 @@
 package dev.anachron.check.linearizability;
 
-import java.util.function.Predicate;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The values that were read of a text or a list that clients only write, append to, delete and
@@ -76,7 +75,6 @@ final class Observed {
     private static boolean grows(List<Call> calls) {
         return calls.stream().anyMatch(call -> call.command() instanceof Command.Append);
     }
-
 
     private static boolean all(List<Call> calls, Predicate<Command> kind) {
         return calls.stream()

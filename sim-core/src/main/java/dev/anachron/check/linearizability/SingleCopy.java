@@ -1,10 +1,8 @@
 package dev.anachron.check.linearizability;
 
-
-import dev.anachron.check.Operations;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,5 +44,4 @@ public final class SingleCopy implements Model {
                 ? Value.of(grant.token())
                 : null;
     }
-
 }

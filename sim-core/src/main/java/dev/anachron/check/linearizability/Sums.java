@@ -1,13 +1,11 @@
 package dev.anachron.check.linearizability;
 
-
 import static dev.anachron.check.Operations.delta;
 import static dev.anachron.check.Operations.sum;
 
-import dev.anachron.check.Operations;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Operations;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import java.util.List;
@@ -102,6 +100,4 @@ final class Sums {
                 seer.text() + " at " + SimTime.moment(seer.invokedNanos()) + ", but " + but;
         return Wording.of(sentence, Stream.concat(Stream.of(others), Stream.of(seer)));
     }
-
-
 }

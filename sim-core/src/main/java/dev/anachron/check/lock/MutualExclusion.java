@@ -2,7 +2,7 @@ package dev.anachron.check.lock;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -21,22 +21,18 @@ import org.jspecify.annotations.Nullable;
  * it, and after it was given to another client, no write of the earlier holder takes effect. It
  * does not matter what clients believe, and a late write that the storage refuses breaks nothing.
  */
-public final class MutualExclusion implements Checker {
+public final class MutualExclusion extends AbstractChecker {
     private static final String NOTHING =
             "Nothing to judge: no client asked for a lock while another one had it.";
 
     /** A late write: another client had the lock by then. */
     private record Late(Hold own, Hold successor, Noted taken) {}
 
-    @Override
-    public String name() {
-        return "mutual-exclusion";
-    }
-
-    @Override
-    public String promise() {
-        return "A lock has one holder at a time, and no write of a holder takes effect after the lock was"
-                + " given to another.";
+    public MutualExclusion() {
+        super(
+                "mutual-exclusion",
+                "A lock has one holder at a time, and no write of a holder takes effect after the lock was"
+                        + " given to another.");
     }
 
     @Override
@@ -129,5 +125,4 @@ public final class MutualExclusion implements Checker {
         }
         return hold.expired() ? "its lease had ended at " : "it had given the lock back at ";
     }
-
 }

@@ -3,7 +3,7 @@ package dev.anachron.check.lock;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
@@ -21,18 +21,14 @@ import java.util.TreeMap;
  * with an older token. A late write that comes before the first write of the next holder keeps this
  * promise, but breaks {@link MutualExclusion}.
  */
-public final class TokenOrder implements Checker {
+public final class TokenOrder extends AbstractChecker {
     private static final String NOTHING =
             "Nothing to judge: no write with an older token than one taken was sent.";
 
-    @Override
-    public String name() {
-        return "token-order";
-    }
-
-    @Override
-    public String promise() {
-        return "A storage that has taken a write takes none with an older fencing token.";
+    public TokenOrder() {
+        super(
+                "token-order",
+                "A storage that has taken a write takes none with an older fencing token.");
     }
 
     @Override

@@ -1,9 +1,7 @@
 package dev.anachron.check.lost;
 
-
-import dev.anachron.base.Counts;
-
 import dev.anachron.base.Command;
+import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;

@@ -1,13 +1,9 @@
 package dev.anachron.check.lost;
 
-import dev.anachron.check.Verdict.Evidence;
-
-
-import dev.anachron.check.Operations;
-
 import dev.anachron.base.Command;
-import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;

@@ -2,7 +2,7 @@ package dev.anachron.check.lost;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * is lost. Reads may be old, and a queue may return an item twice. Jepsen's checkers
  * {@code set-full} and {@code total-queue} and Maelstrom's for counters use the same rules.
  */
-public final class NothingLost implements Checker {
+public final class NothingLost extends AbstractChecker {
     public static final String NAME = "nothing-lost";
     public static final String PROMISE = "Whatever was acknowledged is there in the end.";
 
@@ -32,6 +32,7 @@ public final class NothingLost implements Checker {
     private final Function<History, Verdict> judge;
 
     private NothingLost(Function<History, Verdict> judge) {
+        super(NAME, PROMISE);
         this.judge = judge;
     }
 
@@ -65,16 +66,6 @@ public final class NothingLost implements Checker {
      */
     public static NothingLost ofCounters(Set<Long> lastReads) {
         return new NothingLost(history -> LostSums.judge(history, lastReads));
-    }
-
-    @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public String promise() {
-        return PROMISE;
     }
 
     /** A run is judged by it only on request, since its sets and counters may promise more. */

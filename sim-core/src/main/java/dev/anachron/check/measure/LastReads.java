@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** The last completed read of each object. */
 final class LastReads {
-    private static final Question<List<Seen>> QUESTION = LastReads::find;
+    private static final Question<List<Seen>> QUESTION = run -> find(run.history());
 
     private LastReads() {}
 
@@ -75,23 +75,39 @@ final class LastReads {
         return run.answer(QUESTION);
     }
 
-    private static List<Seen> find(Dossier run) {
+    private static List<Seen> find(History history) {
+        SortedMap<String, Operation> last = new TreeMap<>();
+        Map<String, List<Operation>> changes = new LinkedHashMap<>();
+        Map<String, List<Operation>> overwrites = new LinkedHashMap<>();
+        Operation latest = null;
+        for (Operation operation : history.operations()) {
+            String key = operation.command().key();
+            if (operation.ok() && operation.isRead()) {
+                Operation before = latest;
+                latest = operation;
+                if (before != null && !before.command().key().equals(key)) {
+                    last.put(before.command().key(), before);
+                }
+            } else if (isPartial(operation.command())) {
+                changes.computeIfAbsent(key, unused -> new ArrayList<>()).add(operation);
+            } else if (operation.outcome() != Outcome.FAIL && Effect.of(operation) != null) {
+                overwrites.computeIfAbsent(key, unused -> new ArrayList<>()).add(operation);
+            }
+        }
+        if (latest != null) {
+            last.put(latest.command().key(), latest);
+        }
+        changes.values().removeIf(LastReads::areOfSeveralTypes);
         List<Seen> seen = new ArrayList<>();
-        for (History object : run.byObject()) {
-            object.reads().reduce((earlier, later) -> later).ifPresent(read -> seen.add(seen(read, object.operations())));
-        }
+        last.forEach((key, read) -> seen.add(new Seen(
+                read,
+                changes.getOrDefault(key, List.of()),
+                changes.containsKey(key)
+                        ? overwrites.getOrDefault(key, List.of()).stream()
+                                .filter(one -> !read.precedes(one))
+                                .toList()
+                        : List.of())));
         return seen;
-    }
-
-    private static Seen seen(Operation read, List<Operation> operations) {
-        List<Operation> changes = operations.stream().filter(one -> isPartial(one.command())).toList();
-        if (changes.isEmpty() || areOfSeveralTypes(changes)) {
-            return new Seen(read, List.of(), List.of());
-        }
-        List<Operation> overwrites = operations.stream()
-                .filter(one -> one.outcome() != Outcome.FAIL && Effect.of(one) != null)
-                .filter(one -> !read.precedes(one)).toList();
-        return new Seen(read, changes, overwrites);
     }
 
     /** An insertion into a counter replaces its sum, so such an object is neither a counter nor a set. */

@@ -1,10 +1,8 @@
 package dev.anachron.check.observed;
 
-
-import dev.anachron.check.Operations;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -90,7 +88,9 @@ final class Elements implements DataType {
     /** Null for a change of the whole object. */
     private static @Nullable Value itemOf(Operation change) {
         Command command = change.command();
-        return command instanceof Command.Remove remove ? remove.item() : Operations.addedItem(command);
+        return command instanceof Command.Remove remove
+                ? remove.item()
+                : Operations.addedItem(command);
     }
 
     private void count(Value value, int more) {

@@ -1,8 +1,5 @@
 package dev.anachron.check.observed;
 
-
-import dev.anachron.check.Operations;
-
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
@@ -10,6 +7,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Operations;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
@@ -144,10 +142,7 @@ public final class ObservedLosses {
     private static boolean isOneSum(ObservedObject counter, List<Operation> reads) {
         Map<NodeId, Long> own = new LinkedHashMap<>();
         counter.acknowledged()
-                .forEach(one -> own.merge(
-                        Recovery.node(one),
-                        Operations.delta(one),
-                        Long::sum));
+                .forEach(one -> own.merge(Recovery.node(one), Operations.delta(one), Long::sum));
         return reads.stream().map(Operation::value).distinct().count() == 1
                 && !reads.stream()
                         .allMatch(read -> read.value()

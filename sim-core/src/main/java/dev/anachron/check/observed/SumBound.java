@@ -1,12 +1,9 @@
 package dev.anachron.check.observed;
 
-
-import dev.anachron.check.Operations;
-
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -110,5 +107,4 @@ final class SumBound {
     private long amount(Operation addition) {
         return sign * ((Command.Add) addition.command()).delta();
     }
-
 }

@@ -1,12 +1,9 @@
 package dev.anachron.check.order;
 
-
-import dev.anachron.check.Operations;
-
 import dev.anachron.base.BinarySearch;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.check.order.Answers.Lack;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -95,7 +92,9 @@ final class AmbiguousAnswers {
             boolean first = slot == writers.begin(object) && change == changes[0];
             kinds[object] = first || kinds[object] == kind ? kind : Kind.OTHER;
             slots[change] = slot;
-            Value left = kind == Kind.REGISTER ? Effect.of(operation) : Operations.addedItem(operation.command());
+            Value left = kind == Kind.REGISTER
+                    ? Effect.of(operation)
+                    : Operations.addedItem(operation.command());
             if (left != null) {
                 leaving.computeIfAbsent(List.of(object, left), unused -> new ArrayList<>(1))
                         .add(change);
@@ -124,7 +123,6 @@ final class AmbiguousAnswers {
         }
         return Effect.of(change) == null ? Kind.COLLECTION : Kind.REGISTER;
     }
-
 
     /** The number of changes examined so far. */
     long work() {
@@ -176,7 +174,7 @@ final class AmbiguousAnswers {
             int[] own = writers.changes(slot);
             long least = sums[own[own.length - 1]] - missing;
             if (least > 0) {
-found.add(own[BinarySearch.first(0, own.length - 1, i -> sums[own[i]] >= least)]);
+                found.add(own[BinarySearch.first(0, own.length - 1, i -> sums[own[i]] >= least)]);
             }
         }
         return found.toArray();
@@ -255,8 +253,7 @@ found.add(own[BinarySearch.first(0, own.length - 1, i -> sums[own[i]] >= least)]
             int earlier = through.applyAsInt(change);
             if (earlier >= 0
                     && !(on.operation(read).value() instanceof Value.Siblings)
-                    && Operations.sum(on.operation(earlier))
-                            > Operations.sum(on.operation(read))) {
+                    && Operations.sum(on.operation(earlier)) > Operations.sum(on.operation(read))) {
                 return new Lack(new int[] {change}, new int[] {earlier});
             }
         }

@@ -1,7 +1,6 @@
 package dev.anachron.check.order;
 
 import dev.anachron.check.SearchResult;
-
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import java.util.Arrays;

@@ -1,7 +1,6 @@
 package dev.anachron.check.order;
 
 import dev.anachron.base.BinarySearch;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -197,8 +196,9 @@ final class Answers {
     private boolean looksNewer(Operation read, int change) {
         List<Operation> same =
                 on.knowledge().byStore() && !unique(read) ? leaving(read) : List.of();
-        int called = BinarySearch.firstIndex(same, one -> one.invokedNanos() > read.returnedNanos());
-for (int at = called - 1; at >= 0; at--) {
+        int called =
+                BinarySearch.firstIndex(same, one -> one.invokedNanos() > read.returnedNanos());
+        for (int at = called - 1; at >= 0; at--) {
             if (!on.keptBefore(same.get(at), on.operation(change))) {
                 return true;
             }

@@ -1,8 +1,5 @@
 package dev.anachron.check.order;
 
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -16,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -344,7 +342,13 @@ public final class Dependencies {
 
     /** The operations that match, in order. */
     int[] select(IntPredicate matches) {
-        return IntStream.range(0, size()).filter(matches).toArray();
+        IntList found = new IntList();
+        for (int i = 0; i < size(); i++) {
+            if (matches.test(i)) {
+                found.add(i);
+            }
+        }
+        return found.toArray();
     }
 
     /** The operations of a session that match, in order. */

@@ -1,7 +1,5 @@
 package dev.anachron.check.order;
 
-import java.util.function.Predicate;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -18,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,9 +109,11 @@ final class DependenciesBuilder {
     }
 
     boolean[] byObject(Predicate<ObjectChanges> property) {
-boolean[] has = new boolean[objects];
-for (int i = 0; i < objects; i++) { has[i] = property.test(byObject.get(i)); }
-return has;
+        boolean[] has = new boolean[objects];
+        for (int i = 0; i < objects; i++) {
+            has[i] = property.test(byObject.get(i));
+        }
+        return has;
     }
 
     private void keep() {
@@ -150,7 +151,6 @@ return has;
             return byObject.size() - 1;
         });
     }
-
 
     private void findSources() {
         source = new int[kept.size()];

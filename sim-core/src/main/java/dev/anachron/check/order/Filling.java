@@ -1,6 +1,5 @@
 package dev.anachron.check.order;
 
-
 import dev.anachron.check.Operations;
 
 import java.util.ArrayList;

@@ -1,10 +1,8 @@
 package dev.anachron.check.order;
 
-
-import dev.anachron.check.Operations;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.Operation;
 import java.util.Arrays;
@@ -115,8 +113,6 @@ final class GrowingCounter {
         return on.objects() == 1;
     }
 
-
-
     /** The reason why there is no serialization; null if there may be one. */
     @Nullable
     Verdict refuted() {
@@ -211,7 +207,8 @@ final class GrowingCounter {
         int[] changes = Arrays.stream(sorted).filter(on::isChange).toArray();
         long[] possible = new long[sums.length + 1];
         for (int change : changes) {
-            possible[Math.min(first[change], sums.length)] += Operations.delta(on.operation(change));
+            possible[Math.min(first[change], sums.length)] +=
+                    Operations.delta(on.operation(change));
         }
         long most = 0;
         for (int gap = 0; gap < sums.length; gap++) {

@@ -1,10 +1,8 @@
 package dev.anachron.check.order;
 
-
-import dev.anachron.check.Operations;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -47,8 +45,7 @@ public enum Growth {
     /** Whether changes can still lead from a value to the answer of a read. */
     boolean reaches(Value held, Operation read) {
         return switch (this) {
-            case SUM ->
-                !(held instanceof Value.Int sum) || sum.number() <= Operations.sum(read);
+            case SUM -> !(held instanceof Value.Int sum) || sum.number() <= Operations.sum(read);
             case TEXT ->
                 Value.Text.of(read.value())
                         .content()

@@ -54,7 +54,6 @@ final class ObjectChanges {
         }
     }
 
-
     /** Whether the object is only written as a whole, so that each read saw exactly one change. */
     boolean register() {
         return elements == null;

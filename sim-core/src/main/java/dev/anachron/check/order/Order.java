@@ -62,7 +62,6 @@ public final class Order {
         }
     }
 
-
     /**
      * All operations, each after the previous one of its session and after the change that it saw.
      */

@@ -1,10 +1,7 @@
 package dev.anachron.check.order;
 
-
-import dev.anachron.check.Operations;
-
 import dev.anachron.base.Command;
-import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -61,7 +58,9 @@ final class PossibleSums {
                 }
                 long possible = all[object] - (goal.order().keepsSession(now) ? later[object] : 0);
                 boolean judged = goal.judges(now) && on.operation(now).ok() && all[object] >= 0;
-                if (judged && Operations.sum(on.operation(now)) > possible && (first < 0 || now < first)) {
+                if (judged
+                        && Operations.sum(on.operation(now)) > possible
+                        && (first < 0 || now < first)) {
                     first = now;
                     most = possible;
                 }
@@ -94,7 +93,6 @@ final class PossibleSums {
         return on.chain(last) == on.chain(earlier)
                 && (last > earlier || (last == earlier && later != earlier));
     }
-
 
     private Verdict tooMuch(int answered, long most) {
         Operation operation = on.operation(answered);

@@ -1,10 +1,8 @@
 package dev.anachron.check.order;
 
-
 import dev.anachron.base.Counts;
-
 import dev.anachron.check.Verdict;
-
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The questions about reads that several checkers ask. */
@@ -15,19 +13,19 @@ public final class Reads {
      * The operations of all sessions of which it is certain which single change they saw, if any.
      */
     public static int[] binding(Dependencies on) {
-return on.select(on::binds);
+        return on.select(on::binds);
     }
 
     /** The operations that tell all that they saw: no change, one or several. */
     public static int[] telling(Dependencies on) {
-return on.select(i -> on.binds(i) || on.shows(i));
+        return on.select(i -> on.binds(i) || on.shows(i));
     }
 
     /**
      * The operations of one session of which it is certain which single change they saw, if any.
      */
     public static int[] binding(Dependencies on, int session) {
-return on.select(session, on::binds);
+        return on.select(session, on::binds);
     }
 
     /** {@code 1 read}, {@code 2 reads}. */
@@ -49,23 +47,29 @@ return on.select(session, on::binds);
     }
 
     /**
-     * The verdict if no breach was found. It is certain only if all answers tell what was seen.
-     *
-     * @param tested whether the history could have shown a breach
-     */
-    public static Verdict kept(Dependencies on, boolean tested, String reason) {
-        return kept(on.knowledge().doubt(), tested, reason);
-    }
-
-    /**
-     * The verdict if no breach was found, for a model to which only some doubts matter.
+     * The verdict if no breach was found.
      *
      * @param doubt why the verdict is not certain, as a sentence; null if it is
+     * @param tested whether the history could have shown a breach
      */
     public static Verdict kept(@Nullable String doubt, boolean tested, String reason) {
         if (doubt != null) {
             return Verdict.unknown("No breach was found, but not everything is known: " + doubt);
         }
         return tested ? Verdict.valid(reason) : Verdict.untested("Nothing to judge: " + reason);
+    }
+
+    /**
+     * The verdict if no breach was found of a model that binds a client to what it has heard of.
+     *
+     * @param tested whether the {@linkplain #telling reads} could have shown a breach
+     * @param fit the rest of the sentence that begins with their number
+     */
+    public static Verdict allFit(Dependencies on, Predicate<int[]> tested, String fit) {
+        int[] reads = telling(on);
+        String doubt = on.knowledge().doubt();
+        return tested.test(reads)
+                ? kept(doubt, true, count(reads) + " " + fit)
+                : kept(doubt, false, "no client read anything of which it had heard before.");
     }
 }

@@ -1,10 +1,9 @@
 package dev.anachron.check.order;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the edges that follow from reads of lists, texts and sets that only grow. Such a read shows
@@ -29,13 +28,12 @@ public final class ReadsOfGrowingObjects {
      */
     private final int[] shownBy;
 
-    private ReadsOfGrowingObjects(Order order, Writers writers) {
+    private ReadsOfGrowingObjects(Order order) {
         this.order = order;
         this.on = order.dependencies();
-        this.writers = writers;
+        this.writers = on.writers();
         this.shownBy = new int[on.size()];
     }
-
 
     /** The reads of all sessions that show several changes. */
     public static int[] reads(Dependencies on) {
@@ -46,8 +44,8 @@ public final class ReadsOfGrowingObjects {
      * For an order that contains the reads, each after the changes that it shows: puts each read
      * before the changes that it lacks.
      */
-    public static void around(Order order, Writers writers, int[] reads) {
-new ReadsOfGrowingObjects(order, writers).beforeLacking(reads, null);
+    public static void around(Order order, int[] reads) {
+        new ReadsOfGrowingObjects(order).beforeLacking(reads, null);
     }
 
     /**
@@ -55,8 +53,8 @@ new ReadsOfGrowingObjects(order, writers).beforeLacking(reads, null);
      * a change from its past, that is a breach: the edge from the read to this change closes a
      * cycle.
      */
-    public static void amongKnown(Order order, Writers writers, int[] reads, Clocks clocks) {
-        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order, writers);
+    public static void amongKnown(Order order, int[] reads, Clocks clocks) {
+        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order);
         shown.beforeLacking(reads, clocks);
         for (int session = 0; session < shown.on.sessions(); session++) {
             shown.onlyAtTheEnd(session);
@@ -102,8 +100,8 @@ new ReadsOfGrowingObjects(order, writers).beforeLacking(reads, null);
      * For an order without the reads: puts the changes that each read shows before those that it
      * lacks.
      */
-    public static void between(Order order, Writers writers, int[] reads) {
-        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order, writers);
+    public static void between(Order order, int[] reads) {
+        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order);
         int[] last = new int[order.dependencies().chains().length];
         for (int read : shown.inOrder(reads)) {
             shown.mark(read);
@@ -120,7 +118,7 @@ new ReadsOfGrowingObjects(order, writers).beforeLacking(reads, null);
     /** The order of changes that lists and texts show; empty if they contradict each other. */
     static Order listed(Dependencies on, int[] reads) {
         Order order = Order.empty(on);
-        new ReadsOfGrowingObjects(order, on.writers()).inOrder(reads);
+        new ReadsOfGrowingObjects(order).inOrder(reads);
         return order.sorted() == null ? Order.empty(on) : order;
     }
 
@@ -206,9 +204,7 @@ new ReadsOfGrowingObjects(order, writers).beforeLacking(reads, null);
         return telling.toArray();
     }
 
-
     private boolean same(int read, int other) {
         return on.shown(read).length == on.shown(other).length && on.showsPrefix(read, other);
     }
-
 }

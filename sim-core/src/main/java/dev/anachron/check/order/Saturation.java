@@ -43,7 +43,6 @@ public final class Saturation {
         OPEN
     }
 
-    
     private @Nullable Clocks clocks;
 
     /**
@@ -54,10 +53,10 @@ public final class Saturation {
      * @param bothWays whether to apply the second rule, too. Without it, only reads that found the
      *     initial state are put before later changes
      */
-    public Saturation(Order order, Writers writers, int[] reads, boolean bothWays) {
+    public Saturation(Order order, int[] reads, boolean bothWays) {
         this.order = order;
         this.on = order.dependencies();
-        this.writers = writers;
+        this.writers = on.writers();
         this.reads = reads;
         this.bothWays = bothWays;
     }
@@ -104,7 +103,6 @@ public final class Saturation {
         }
     }
 
-
     /** The vector clocks of the order, after {@link Outcome#SETTLED}. */
     public Clocks clocks() {
         if (clocks == null) {
@@ -149,12 +147,11 @@ public final class Saturation {
                 slot < writers.end(on.object(read));
                 slot++) {
             int[] all = writers.changes(slot);
-int first = BinarySearch.first(0, all.length, i -> now.precedes(source, all[i]));
+            int first = BinarySearch.first(0, all.length, i -> now.precedes(source, all[i]));
             int at = first < all.length && all[first] == read ? first + 1 : first;
             if (at < all.length && !now.precedes(read, all[at])) {
                 order.add(read, all[at], read);
             }
         }
     }
-
 }

@@ -1,9 +1,6 @@
 package dev.anachron.check.order;
 
-
 import dev.anachron.check.Operations;
-
-import dev.anachron.base.Command;
 import dev.anachron.history.Operation;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -55,7 +52,6 @@ final class SeenSums {
             }
         }
     }
-
 
     /** Whether such changes were found. If not, they may still exist. */
     static boolean found(Dependencies on, boolean lasting) {

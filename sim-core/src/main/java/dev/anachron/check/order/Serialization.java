@@ -1,14 +1,11 @@
 package dev.anachron.check.order;
 
-import java.util.function.IntFunction;
-
-import java.util.stream.IntStream;
-
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * What a model demands: some operations can be put into one order that respects a given partial
@@ -63,7 +60,8 @@ public final class Serialization {
         return new Serialization(order, in, asked, growth);
     }
 
-    private static List<Serialization> perSession(Dependencies whole, IntFunction<Serialization> ofSession) {
+    private static List<Serialization> perSession(
+            Dependencies whole, IntFunction<Serialization> ofSession) {
         return IntStream.range(0, whole.sessions()).mapToObj(ofSession).toList();
     }
 
@@ -77,7 +75,12 @@ public final class Serialization {
      * in order. Only the session's own answers must be right.
      */
     public static List<Serialization> ofViews(Dependencies whole) {
-return perSession(whole, session -> of(Order.ofView(whole, session), i -> whole.isChange(i) || whole.chain(i) == session, i -> whole.chain(i) == session));
+        return perSession(
+                whole,
+                session -> of(
+                        Order.ofView(whole, session),
+                        i -> whole.isChange(i) || whole.chain(i) == session,
+                        i -> whole.chain(i) == session));
     }
 
     /**
@@ -96,7 +99,7 @@ return perSession(whole, session -> of(Order.ofView(whole, session), i -> whole.
      * and of the session's reads at any place that fits.
      */
     public static List<Serialization> ofWrites(Dependencies whole) {
-return perSession(whole, session -> ofReads(Order.ofChanges(whole), session));
+        return perSession(whole, session -> ofReads(Order.ofChanges(whole), session));
     }
 
     /**
@@ -104,11 +107,12 @@ return perSession(whole, session -> ofReads(Order.ofChanges(whole), session));
      * that none lacks what came before a change that an earlier one saw.
      */
     public static List<Serialization> ofWritesAndReads(Dependencies whole) {
-return perSession(whole, session -> {
-IntPredicate reads = i -> whole.chain(i) == session && Answers.reads(whole, i);
-Order order = Order.ofChanges(whole).amongAll();
-order.addPath(whole.select(session, reads), Order.GIVEN);
-return of(order, i -> whole.isChange(i) || reads.test(i), reads);});
+        return perSession(whole, session -> {
+            IntPredicate reads = i -> whole.chain(i) == session && Answers.reads(whole, i);
+            Order order = Order.ofChanges(whole).amongAll();
+            order.addPath(whole.select(session, reads), Order.GIVEN);
+            return of(order, i -> whole.isChange(i) || reads.test(i), reads);
+        });
     }
 
     /**
@@ -116,10 +120,11 @@ return of(order, i -> whole.isChange(i) || reads.test(i), reads);});
      * The changes of one object by one client are in order, too.
      */
     public static List<Serialization> ofReads(Dependencies whole) {
-return perSession(whole, session -> {
-Order order = Order.empty(whole).withObjects();
-order.addPath(whole.select(session, i -> whole.operation(i).isRead()), Order.GIVEN);
-return ofReads(order, session);});
+        return perSession(whole, session -> {
+            Order order = Order.empty(whole).withObjects();
+            order.addPath(whole.select(session, i -> whole.operation(i).isRead()), Order.GIVEN);
+            return ofReads(order, session);
+        });
     }
 
     /**
@@ -129,7 +134,7 @@ return ofReads(order, session);});
      */
     public static List<Serialization> ofOwnChanges(Dependencies whole) {
         int[] last = new int[whole.objects()];
-return perSession(whole, session -> {
+        return perSession(whole, session -> {
             Order order = Order.empty(whole).withObjects();
             Arrays.fill(last, Dependencies.NONE);
             for (int own : whole.chains()[session]) {
@@ -143,7 +148,8 @@ return perSession(whole, session -> {
                 }
             }
             addNextChanges(order, whole.chains()[session]);
-            return ofReads(order, session);});
+            return ofReads(order, session);
+        });
     }
 
     private static void addNextChanges(Order order, int[] chain) {

@@ -1,9 +1,8 @@
 package dev.anachron.check.order;
 
-import dev.anachron.check.SearchResult;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.SearchResult;
 import dev.anachron.check.linearizability.SingleCopy;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;

@@ -61,7 +61,7 @@ public final class ShownPredecessors {
         Order view = rule == Propagation.Rule.EARLIER_CHANGES
                 ? demanded.copy()
                 : demanded.copy().withObjects();
-        ReadsOfGrowingObjects.between(view, on.writers(), reads);
+        ReadsOfGrowingObjects.between(view, reads);
         return view.sorted() != null;
     }
 

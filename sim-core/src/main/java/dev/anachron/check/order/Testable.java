@@ -89,7 +89,8 @@ public final class Testable {
     }
 
     /** Whether some session had learnt of a change of an object before it read the object. */
-    public static boolean before(Dependencies on, int[] reads, Clocks clocks, Writers writers) {
+    public static boolean before(Dependencies on, int[] reads, Clocks clocks) {
+        Writers writers = on.writers();
         for (int read : reads) {
             int place = on.place(read);
             if (place == 1) {

@@ -1,9 +1,7 @@
 package dev.anachron.check.order;
 
-import dev.anachron.check.SearchResult;
-
 import dev.anachron.base.BinarySearch;
-
+import dev.anachron.check.SearchResult;
 import dev.anachron.check.Verdict;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -71,17 +69,16 @@ public final class Views {
     /** How many pasts the last call of {@link #raise} extended. */
     private int raisedNow;
 
-
     /**
      * Prepares to judge sessions by an order of changes without a cycle.
      *
      * @param sorted the operations of the order, topologically sorted
      */
-    public Views(Order changes, int[] sorted, Clocks clocks, Writers writers) {
+    public Views(Order changes, int[] sorted, Clocks clocks) {
         this.on = changes.dependencies();
         this.changes = changes;
         this.clocks = clocks;
-        this.writers = writers;
+        this.writers = on.writers();
         this.width = on.chains().length;
         this.nothing = new int[width];
         this.rank = ranks(sorted);
@@ -105,11 +102,9 @@ public final class Views {
         boolean open = false;
         for (int session = 0; session < on.sessions(); session++) {
             Order order = known.apply(session);
-            ReadsOfGrowingObjects.around(
-                    order, writers, on.select(session, on::shows));
-            Saturation.Outcome outcome = new Saturation(
-                            order, writers, Reads.binding(on, session), false)
-                    .run(ROUNDS, EDGES);
+            ReadsOfGrowingObjects.around(order, on.select(session, on::shows));
+            Saturation.Outcome outcome =
+                    new Saturation(order, Reads.binding(on, session), false).run(ROUNDS, EDGES);
             if (outcome == Saturation.Outcome.CIRCULAR) {
                 return Witness.circular(order);
             }
@@ -160,7 +155,7 @@ public final class Views {
     }
 
     private Verdict broken(Order order, int session) {
-        new Saturation(order, writers, Reads.binding(on, session), false)
+        new Saturation(order, Reads.binding(on, session), false)
                 .run(Integer.MAX_VALUE, Integer.MAX_VALUE);
         return Witness.circular(order);
     }

@@ -12,7 +12,6 @@ import dev.anachron.trace.TraceEvent.Completed;
 import dev.anachron.trace.TraceEvent.Invoked;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +122,6 @@ public final class WriteOrder {
     public boolean leaderless() {
         return !writes.isEmpty();
     }
-
 
     /** The committed writes, in the order in which they were committed. */
     public List<Write> committed() {

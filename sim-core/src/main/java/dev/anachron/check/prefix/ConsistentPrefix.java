@@ -53,7 +53,7 @@ public final class ConsistentPrefix implements OrderChecker {
             return apart;
         }
         if (on.knowledge().shown()) {
-            ReadsOfGrowingObjects.between(order, on.writers(), ReadsOfGrowingObjects.reads(on));
+            ReadsOfGrowingObjects.between(order, ReadsOfGrowingObjects.reads(on));
             if (order.sorted() == null) {
                 return Witness.circular(order);
             }

@@ -1,7 +1,6 @@
 package dev.anachron.check.register;
 
 import dev.anachron.base.BinarySearch;
-
 import dev.anachron.history.Operation;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -39,6 +38,6 @@ final class Latest {
     @Nullable
     Operation upTo(long nanos) {
         int count = BinarySearch.first(0, at.length, i -> at[i] > nanos);
-return count == 0 ? null : latest[count - 1];
+        return count == 0 ? null : latest[count - 1];
     }
 }

@@ -1,10 +1,8 @@
 package dev.anachron.check.sequential;
 
-import dev.anachron.check.order.Incidence;
-
 import dev.anachron.check.SearchResult;
-
 import dev.anachron.check.order.Dependencies;
+import dev.anachron.check.order.Incidence;
 import dev.anachron.check.order.IntList;
 import dev.anachron.check.order.Order;
 
@@ -78,9 +76,10 @@ final class InterleavingSearch {
                 initialReaders[on.object(i)]++;
             }
         }
-        for (int edge = 0; edge < order.edges(); edge++) { open[order.to(edge)]++; }
+        for (int edge = 0; edge < order.edges(); edge++) {
+            open[order.to(edge)]++;
+        }
     }
-
 
     long steps() {
         return steps;

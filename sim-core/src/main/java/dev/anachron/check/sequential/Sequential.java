@@ -15,7 +15,6 @@ import dev.anachron.check.order.Saturation;
 import dev.anachron.check.order.Serialization;
 import dev.anachron.check.order.Testable;
 import dev.anachron.check.order.Witness;
-import dev.anachron.check.order.Writers;
 
 /**
  * Sequential consistency (Lamport, "How to make a multiprocessor computer that correctly executes
@@ -89,22 +88,20 @@ public final class Sequential implements OrderChecker {
     }
 
     private Verdict decide(Dependencies on, Order order) {
-        Writers writers = on.writers();
-        int[] reads = Reads.telling(on);
-        ReadsOfGrowingObjects.around(order, writers, ReadsOfGrowingObjects.reads(on));
-        Saturation saturation = new Saturation(order, writers, Reads.binding(on), true);
+        ReadsOfGrowingObjects.around(order, ReadsOfGrowingObjects.reads(on));
+        Saturation saturation = new Saturation(order, Reads.binding(on), true);
         Saturation.Outcome outcome = saturation.run(ROUNDS, EDGES);
         if (outcome == Saturation.Outcome.CIRCULAR) {
             return Witness.circular(order);
         }
         InterleavingSearch search = new InterleavingSearch(order);
         return switch (search.run(budget + STEPS_PER_OPERATION * on.size())) {
-            case FITS -> kept(on, reads, saturation.clocks(), writers);
+            case FITS -> kept(on, saturation.clocks());
             case NONE ->
                 Verdict.invalid(
                         "No order of all operations keeps that of every client and gives what they read ("
                                 + search.steps() + " steps tried).",
-                        Witness.evidence(on, reads));
+                        Witness.evidence(on, Reads.telling(on)));
             case OPEN ->
                 Verdict.unknown("Undecided: the search for an order had used up its budget after "
                         + search.steps() + " steps.");
@@ -123,16 +120,15 @@ public final class Sequential implements OrderChecker {
         Order order = Order.causal(on);
         int[] sorted = order.sorted();
         String reason = "It follows from linearizable, which holds.";
-        return sorted != null
-                        && !Testable.before(
-                                on, Reads.telling(on), Clocks.of(order, sorted), on.writers())
+        return sorted != null && !Testable.before(on, Reads.telling(on), Clocks.of(order, sorted))
                 ? Verdict.untested(reason)
                 : Verdict.valid(reason);
     }
 
-    private static Verdict kept(Dependencies on, int[] reads, Clocks clocks, Writers writers) {
-        return Testable.before(on, reads, clocks, writers)
-                ? Reads.kept(on, true, Reads.count(reads) + " fit one order of all operations.")
-                : Reads.kept(on, false, "no client read anything of which it had heard before.");
+    private static Verdict kept(Dependencies on, Clocks clocks) {
+        return Reads.allFit(
+                on,
+                reads -> Testable.before(on, reads, clocks),
+                "fit one order of all operations.");
     }
 }

@@ -1,6 +1,6 @@
 package dev.anachron.check.session;
 
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.order.Dependencies;
@@ -11,15 +11,11 @@ import dev.anachron.history.Operation;
  * this change or a newer one. Judged by the versions of the values; reads without a known version
  * are skipped. In a history without any versions, judged by which change each read returned.
  */
-public final class MonotonicReads implements Checker {
-    @Override
-    public String name() {
-        return "monotonic-reads";
-    }
-
-    @Override
-    public String promise() {
-        return "A client never reads an older version of an object than it has read before.";
+public final class MonotonicReads extends AbstractChecker {
+    public MonotonicReads() {
+        super(
+                "monotonic-reads",
+                "A client never reads an older version of an object than it has read before.");
     }
 
     @Override

@@ -11,7 +11,6 @@ import dev.anachron.check.order.Serialization;
 import dev.anachron.check.order.Testable;
 import dev.anachron.check.order.Views;
 import dev.anachron.check.order.Witness;
-import dev.anachron.check.order.Writers;
 
 /**
  * Pipelined RAM (Lipton and Sandberg, "PRAM: a scalable shared memory", 1988), also called FIFO:
@@ -47,16 +46,13 @@ public final class Pram implements OrderChecker {
         if (sorted == null) {
             return Witness.circular(order);
         }
-        Writers writers = on.writers();
-        Views views = new Views(order, sorted, Clocks.of(order, sorted), writers);
+        Views views = new Views(order, sorted, Clocks.of(order, sorted));
         Verdict missing = views.missing(session -> Order.ofView(on, session).withSums());
         return missing != null ? missing : kept(on);
     }
 
     private static Verdict kept(Dependencies on) {
-        int[] reads = Reads.telling(on);
-        return Testable.toSession(on, reads)
-                ? Reads.kept(on, true, Reads.count(reads) + " each fit the order of every client.")
-                : Reads.kept(on, false, "no client read anything of which it had heard before.");
+        return Reads.allFit(
+                on, reads -> Testable.toSession(on, reads), "each fit the order of every client.");
     }
 }

@@ -1,7 +1,7 @@
 package dev.anachron.check.session;
 
 import dev.anachron.base.Value;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.order.Dependencies;
@@ -11,15 +11,11 @@ import dev.anachron.history.Operation;
  * Read your writes (Terry and others, 1994): after a client's write was acknowledged, its reads
  * return this write or a newer one. Writes of unknown outcome do not count.
  */
-public final class ReadYourWrites implements Checker {
-    @Override
-    public String name() {
-        return "read-your-writes";
-    }
-
-    @Override
-    public String promise() {
-        return "A client never reads an older version of an object than it has written itself.";
+public final class ReadYourWrites extends AbstractChecker {
+    public ReadYourWrites() {
+        super(
+                "read-your-writes",
+                "A client never reads an older version of an object than it has written itself.");
     }
 
     @Override

@@ -45,8 +45,9 @@ public final class WritesFollowReads implements OrderChecker {
          * every pair needs an edge.
          */
         private void follow(int[] chain) {
-            int lastRead =
-                    chain.length == 0 ? Dependencies.NONE : on.lastUpTo(on.after(chain[0]), i -> !on.isChange(i));
+            int lastRead = chain.length == 0
+                    ? Dependencies.NONE
+                    : on.lastUpTo(on.after(chain[0]), i -> !on.isChange(i));
             boolean found = false;
             IntList sources = new IntList();
             IntList readers = new IntList();
@@ -74,8 +75,6 @@ public final class WritesFollowReads implements OrderChecker {
                 }
             }
         }
-
-        
     }
 
     /** The simplest breach: a change that the store keeps before the one that its client had read. */

@@ -1,7 +1,6 @@
 package dev.anachron.check.staleness;
 
 import dev.anachron.base.BinarySearch;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;

@@ -1,13 +1,10 @@
 package dev.anachron.check.staleness;
 
-
-
-import dev.anachron.check.order.Effect;
-import dev.anachron.check.Operations;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
+import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;

@@ -1,14 +1,11 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.check.lattice.Level;
 import dev.anachron.check.lattice.LevelMap;
 
 import java.util.Collection;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
@@ -27,7 +24,9 @@ final class Anomalies {
 
     /** Whether an anomaly breaks one of these levels, or a level that one of them implies. */
     boolean breakAny(LevelMap map) {
-        return map.levels().stream().anyMatch(level -> found.keySet().stream().anyMatch(what -> what.violates(level.name())));
+        return map.levels().stream()
+                .anyMatch(level ->
+                        found.keySet().stream().anyMatch(what -> what.violates(level.name())));
     }
 
     /** The anomalies, in the order of {@link Phenomenon}. */

@@ -1,7 +1,6 @@
 package dev.anachron.check.txn;
 
 import dev.anachron.base.SimTime;
-
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.txn.Cycle.Step;
@@ -32,7 +31,6 @@ final class AnomalyText {
 
     /** The reason names this many steps of a longer cycle; the evidence has all. */
     private static final int TOLD = 20;
-
 
     private final Transactions on;
     private final Writers writers;

@@ -1,7 +1,6 @@
 package dev.anachron.check.txn;
 
 import dev.anachron.base.SimTime;
-
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.txn.Transactions.Kind;

@@ -3,6 +3,7 @@ package dev.anachron.check.txn;
 import dev.anachron.base.Action;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
@@ -13,7 +14,6 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.FinalState;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The promises of a bank whose transactions only move money between accounts. */
-public final class BankChecker implements Checker {
+public final class BankChecker extends AbstractChecker {
     /** Both promises. */
     public static final List<Checker> ALL = List.of(
             new BankChecker(
@@ -48,8 +48,6 @@ public final class BankChecker implements Checker {
                                     .noneMatch(action -> action.kind().writes()))
                     .toList();
 
-    private final String name;
-    private final String promise;
     private final Function<Balances, Verdict> judgement;
     private final Function<Dossier, List<Operation>> judged;
 
@@ -58,20 +56,9 @@ public final class BankChecker implements Checker {
             String promise,
             Function<Balances, Verdict> judgement,
             Function<Dossier, List<Operation>> judged) {
+        super(name, promise);
         this.judged = judged;
-        this.name = name;
-        this.promise = promise;
         this.judgement = judgement;
-    }
-
-    @Override
-    public String name() {
-        return name;
-    }
-
-    @Override
-    public String promise() {
-        return promise;
     }
 
     @Override
@@ -115,9 +102,9 @@ public final class BankChecker implements Checker {
         }
         List<Operation> all = judged.apply(run);
         Balances balances = new Balances(balances(all, initialBalance(run)), false);
-Verdict verdict = IsolationChecker.placed(judgement.apply(balances), all::get);
+        Verdict verdict = IsolationChecker.placed(judgement.apply(balances), all::get);
         List<Evidence> reads = verdict.evidence();
-boolean wrong = name.equals(Balances.TOTAL) && verdict.status() == Status.INVALID;
+        boolean wrong = name().equals(Balances.TOTAL) && verdict.status() == Status.INVALID;
         return wrong
                 ? explained(run, verdict.reason(), reads.get(reads.size() - 1))
                         .or(() -> explained(run, verdict.reason(), reads.get(0)))

@@ -1,13 +1,12 @@
 package dev.anachron.check.txn;
 
-import java.util.Arrays;
 import dev.anachron.check.order.IntList;
-import org.jspecify.annotations.Nullable;
-
 import dev.anachron.check.txn.Cycle.Step;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Searches a graph for a short cycle. A place is a transaction with one of several states. */
 final class BreadthFirstSearch {
@@ -34,7 +33,8 @@ final class BreadthFirstSearch {
      *
      * @param spread follows the edges of a place with {@link #reach}, until one closes a cycle
      */
-    @Nullable Cycle from(int start, int shorterThan, IntFunction<@Nullable Cycle> spread) {
+    @Nullable
+    Cycle from(int start, int shorterThan, IntFunction<@Nullable Cycle> spread) {
         queue.cut(0);
         queue.add(start);
         depth[start] = 0;

@@ -95,7 +95,6 @@ final class CommitOrder {
         }
     }
 
-
     Graph graph() {
         return graph;
     }

@@ -1,7 +1,6 @@
 package dev.anachron.check.txn;
 
 import dev.anachron.check.SearchResult;
-
 import dev.anachron.check.Verdict;
 import dev.anachron.check.txn.Deduction.Proof;
 import dev.anachron.check.txn.Isolation.Forbids;

@@ -1,10 +1,5 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.check.order.IntList;
-import dev.anachron.check.txn.Cycle.Step;
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -76,5 +71,4 @@ final class Cycles {
         }
         return null;
     }
-
 }

@@ -102,6 +102,6 @@ final class Graph {
     }
 
     Cycle.Step step(int from, int edge) {
- return new Cycle.Step(from, to(from, edge), label(from, edge));
+        return new Cycle.Step(from, to(from, edge), label(from, edge));
     }
 }

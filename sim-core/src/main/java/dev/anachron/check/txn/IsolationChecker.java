@@ -1,7 +1,5 @@
 package dev.anachron.check.txn;
 
-import java.util.function.IntFunction;
-
 import dev.anachron.base.Command;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
@@ -14,6 +12,7 @@ import dev.anachron.history.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /** Whether the transactions of a run kept an isolation level. */
 public final class IsolationChecker implements Checker {
@@ -35,7 +34,8 @@ public final class IsolationChecker implements Checker {
                         IsolationJudge.BUDGET,
                         transaction -> TransactionNumbers.of(run)
                                 .of(recorded.operation(transaction).id()))
-                .forEach((level, verdict) -> verdicts.put(level, placed(verdict, recorded::operation)));
+                .forEach((level, verdict) ->
+                        verdicts.put(level, placed(verdict, recorded::operation)));
         return verdicts;
     };
 

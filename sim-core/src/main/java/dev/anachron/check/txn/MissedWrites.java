@@ -1,11 +1,8 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.check.order.IntList;
 import dev.anachron.check.txn.Cycle.Step;
 import dev.anachron.check.txn.Isolation.Forbids;
 import dev.anachron.check.txn.Isolation.Time;
-import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
@@ -135,9 +132,9 @@ final class MissedWrites {
 
     private @Nullable Cycle from(int reader, int edge, int shorterThan) {
         int key = Edge.key(graph.label(reader, edge));
-int start = 2 * graph.to(reader, edge);
-// The missed write is one step of the cycle already.
-return paths.from(start, shorterThan - 1, place -> spread(place, reader, edge, key));
+        int start = 2 * graph.to(reader, edge);
+        // The missed write is one step of the cycle already.
+        return paths.from(start, shorterThan - 1, place -> spread(place, reader, edge, key));
     }
 
     private @Nullable Cycle spread(int place, int reader, int missed, int key) {
@@ -152,11 +149,12 @@ return paths.from(start, shorterThan - 1, place -> spread(place, reader, edge, k
             if (state == NONE || position[to] > position[reader]) {
                 continue;
             }
-            if (to != reader) { paths.reach(place, edge, 2 * to + state);
-} else if (closes(state, from, edge, reader, missed)) {
-Deque<Step> steps = paths.path(place, edge);
-steps.addFirst(graph.step(reader, missed));
-return new Cycle(List.copyOf(steps));
+            if (to != reader) {
+                paths.reach(place, edge, 2 * to + state);
+            } else if (closes(state, from, edge, reader, missed)) {
+                Deque<Step> steps = paths.path(place, edge);
+                steps.addFirst(graph.step(reader, missed));
+                return new Cycle(List.copyOf(steps));
             }
         }
         return null;
@@ -234,5 +232,4 @@ return new Cycle(List.copyOf(steps));
         }
         return false;
     }
-
 }

@@ -45,7 +45,6 @@ final class Precedence implements Graph.Edges {
         }
     }
 
-
     private void read(int read, int reader, Graph.Sink sink) {
         int key = on.key(read);
         int saw = reads.saw(read);
@@ -59,7 +58,11 @@ final class Precedence implements Graph.Edges {
         }
         if (next < versions.end(key)) {
             boolean condition = on.byCondition(read);
-            edge(reader, versions.owner(next), (condition ? Edge.CONDITION : Edge.RW).label(key), sink);
+            edge(
+                    reader,
+                    versions.owner(next),
+                    (condition ? Edge.CONDITION : Edge.RW).label(key),
+                    sink);
         }
     }
 

@@ -180,7 +180,9 @@ final class Rules {
     boolean forbids(int one, int other, List<BitSet> later) {
         int from = puzzle.writer(other);
         int to = puzzle.writer(one);
-        if (closes(to, from, Edge.WW.label(puzzle.key(one)))) { return true; }
+        if (closes(to, from, Edge.WW.label(puzzle.key(one)))) {
+            return true;
+        }
         if (level.forbids() == Forbids.ONE_MISSED && reach.leads(from, 0, to, 1)) {
             return true;
         }

@@ -1,13 +1,12 @@
 package dev.anachron.check.txn;
 
-import java.util.function.IntConsumer;
-
 import dev.anachron.check.order.IntList;
 import dev.anachron.check.txn.CommitOrder.Sink;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.function.IntConsumer;
 
 /**
  * Finds reads of transactions that had seen another writer of the same key, also through others. Each
@@ -124,7 +123,6 @@ final class SeenThroughOthers {
             }
         }
     }
-
 
     /** Names the transaction before one in its session, and each that it read from, as often as it did. */
     private void each(int transaction, IntConsumer sink) {

@@ -234,10 +234,15 @@ final class Versions {
     }
 
     /** Notes an element of a list that an aborted transaction appended. */
-    static void abortedRead(Transactions on, Writers writers, int read, int append, Anomalies anomalies) {
-        anomalies.add(Phenomenon.ABORTED_READ,
-            name -> name.apply(2) + " read " + on.values().text(on.value(append)) + " in " + on.keyName(on.key(read)) + ", which " + name.apply(1) + " had appended, but " + name.apply(1) + " aborted.",
-            writers.owner(append), writers.owner(read));
+    static void abortedRead(
+            Transactions on, Writers writers, int read, int append, Anomalies anomalies) {
+        anomalies.add(
+                Phenomenon.ABORTED_READ,
+                name -> name.apply(2) + " read " + on.values().text(on.value(append)) + " in "
+                        + on.keyName(on.key(read)) + ", which " + name.apply(1)
+                        + " had appended, but " + name.apply(1) + " aborted.",
+                writers.owner(append),
+                writers.owner(read));
     }
 
     /** Notes an element of a list that no transaction appended. */

@@ -89,8 +89,8 @@ class ClosureTest {
         Dependencies on = Dependencies.of(new Dossier(new History(operations), NO_TRACE));
         boolean fits = true;
         for (int session = 0; session < on.sessions(); session++) {
-            Saturation saturation = new Saturation(
-                    Order.causal(on), on.writers(), Reads.binding(on, session), false);
+            Saturation saturation =
+                    new Saturation(Order.causal(on), Reads.binding(on, session), false);
             fits &= saturation.run(100, Integer.MAX_VALUE) == Saturation.Outcome.SETTLED;
         }
         causal += fits ? 1 : 0;

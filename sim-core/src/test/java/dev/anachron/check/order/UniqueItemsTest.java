@@ -1,7 +1,5 @@
 package dev.anachron.check.order;
 
-import dev.anachron.check.SearchResult;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Command;
@@ -9,6 +7,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.SearchResult;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -87,7 +86,8 @@ class UniqueItemsTest {
 
     private static boolean possible(List<Operation> operations, int model) {
         return MODELS.get(model).apply(built(operations)).stream()
-                .allMatch(row -> new SerializationSearch(row, false).run(100_000) == SearchResult.FITS);
+                .allMatch(row ->
+                        new SerializationSearch(row, false).run(100_000) == SearchResult.FITS);
     }
 
     private static List<Operation> named(List<Operation> operations, Verdict verdict) {

@@ -1,12 +1,11 @@
 package dev.anachron.check.sequential;
 
-import dev.anachron.check.SearchResult;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.RandomStream;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.HistoryText;
+import dev.anachron.check.SearchResult;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.Dependencies;
@@ -39,8 +38,7 @@ class InterleavingSearchTest {
                 new Sequential().check(new Dossier(history, NO_TRACE)).status() == Status.VALID;
         assertThat(search(history).run(AMPLE))
                 .as(() -> history.operations().toString())
-                .isEqualTo(
-                        fits ? SearchResult.FITS : SearchResult.NONE);
+                .isEqualTo(fits ? SearchResult.FITS : SearchResult.NONE);
         fitting += fits ? 1 : 0;
     }
 
