@@ -1,7 +1,8 @@
 package dev.anachron.check.convergence;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -19,31 +20,16 @@ import org.jspecify.annotations.Nullable;
  * all reads return the same value. Of each client, and of each replica that answered it, the last
  * read counts.
  */
-public final class Convergence implements Checker {
+public final class Convergence extends AbstractChecker {
     /** An object must have been unchanged for this long. */
     public static final long QUIET_NANOS = SimTime.SECOND;
 
-    private final long quietNanos;
-
-    public Convergence() {
-        this(QUIET_NANOS);
-    }
-
-    /** A checker with another quiet time. */
-    public Convergence(long quietNanos) {
-        this.quietNanos = quietNanos;
-    }
-
     private record Reader(String client, String replica) {}
 
-    @Override
-    public String name() {
-        return "convergence";
-    }
-
-    @Override
-    public String promise() {
-        return "A second after the last change of an object and the last fault, all who read it agree.";
+    public Convergence() {
+        super(
+                "convergence",
+                "A second after the last change of an object and the last fault, all who read it agree.");
     }
 
     @Override
@@ -76,11 +62,10 @@ public final class Convergence implements Checker {
         return judged == 0
                 ? Verdict.untested("Nothing to judge: no two clients or replicas were asked for an"
                         + " object that had been changed, after a quiet time.")
-                : Verdict.valid("In the end all agreed (" + judged
-                        + (judged == 1 ? " object)." : " objects)."));
+                : Verdict.valid("In the end all agreed (" + Counts.of(judged, "object") + ").");
     }
 
-    private List<Operation> lastReads(List<Operation> operations, long calm) {
+    private static List<Operation> lastReads(List<Operation> operations, long calm) {
         long end = calm;
         for (Operation operation : operations) {
             if (!operation.isRead() && operation.outcome() != Outcome.FAIL) {
@@ -89,8 +74,8 @@ public final class Convergence implements Checker {
         }
         Map<Reader, Operation> last = new LinkedHashMap<>();
         for (Operation operation : operations) {
-            boolean late = end < SimTime.NEVER - quietNanos
-                    && (end == Long.MIN_VALUE || operation.invokedNanos() >= end + quietNanos);
+            boolean late = end < SimTime.NEVER - QUIET_NANOS
+                    && (end == Long.MIN_VALUE || operation.invokedNanos() >= end + QUIET_NANOS);
             if (operation.ok() && operation.isRead() && late) {
                 last.put(
                         new Reader(operation.client().name(), String.valueOf(operation.servedBy())),

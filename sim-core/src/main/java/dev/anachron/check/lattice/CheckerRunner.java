@@ -115,7 +115,7 @@ public final class CheckerRunner {
     private static void sequential(Checker checker, Dossier run, Map<String, Verdict> verdicts) {
         if (Lattice.is(verdicts, LINEARIZABLE, Status.VALID)) {
             verdicts.put(SEQUENTIAL, Sequential.ofLinearizable(run));
-        } else if (!Lattice.followsFromWeaker(verdicts, SEQUENTIAL)) {
+        } else if (!Lattice.MAP.followsFromWeaker(verdicts, SEQUENTIAL)) {
             verdicts.put(SEQUENTIAL, checker.judge(run));
         }
     }
@@ -178,12 +178,7 @@ public final class CheckerRunner {
             if (broken != null
                     && broken.status() == Status.INVALID
                     && Lattice.implied(name).contains(level.name())) {
-                verdicts.put(
-                        name,
-                        Verdict.invalid(
-                                "It includes " + level.name() + ", which is broken: "
-                                        + broken.reason(),
-                                broken.evidence()));
+                verdicts.put(name, LevelMap.includesBroken(level.name(), broken));
                 return;
             }
         }

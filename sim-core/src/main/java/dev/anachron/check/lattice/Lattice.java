@@ -7,9 +7,7 @@ import dev.anachron.check.lattice.Level.Availability;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
-import java.util.function.Predicate;
 
 /**
  * The consistency models, the implications between them, and the conclusions for verdicts: no
@@ -102,11 +100,6 @@ public final class Lattice {
         return MAP.has(name);
     }
 
-    /** The model of that name. */
-    public static Level level(String name) {
-        return MAP.level(name);
-    }
-
     /** All models that it implies, without itself. */
     public static SortedSet<String> implied(String name) {
         return MAP.implied(name);
@@ -135,33 +128,9 @@ public final class Lattice {
                 && (implied(name).contains(asked) || implied(asked).contains(name));
     }
 
-    /** The map as {@link LevelMap#drawn} draws it. */
-    public static Map<String, String> drawn() {
-        return MAP.drawn();
-    }
-
     /** The strongest models that hold and were tested: no other such model implies them. */
     public static List<String> strongest(Map<String, Verdict> verdicts) {
-        return strongest(verdicts, Verdict::tested);
-    }
-
-    /**
-     * The strongest models that hold: no other one of them implies them.
-     *
-     * @param counts which of the verdicts that hold count
-     */
-    public static List<String> strongest(Map<String, Verdict> verdicts, Predicate<Verdict> counts) {
-        return MAP.strongest(verdicts, counts);
-    }
-
-    /** A violated model that this one implies and that implies no other violated one. */
-    public static Optional<String> brokenBelow(Map<String, Verdict> verdicts, String name) {
-        return MAP.brokenBelow(verdicts, name);
-    }
-
-    /** Whether a weaker model is violated, too. That says more than this model's own violation. */
-    public static boolean followsFromWeaker(Map<String, Verdict> verdicts, String name) {
-        return MAP.followsFromWeaker(verdicts, name);
+        return MAP.strongest(verdicts, Verdict::tested);
     }
 
     static boolean is(Map<String, Verdict> verdicts, String name, Status status) {

@@ -130,10 +130,6 @@ final class Effects {
         return effects.get(effect).blind();
     }
 
-    Command command(int effect) {
-        return effects.get(effect).command();
-    }
-
     /** The number of a state. */
     @SuppressWarnings("ReferenceEquality") // only saves looking up what is the very same
     int state(Value value) {
@@ -171,10 +167,6 @@ final class Effects {
 
     Value value(int state) {
         return states.get(state);
-    }
-
-    int states() {
-        return states.size();
     }
 
     /** The state after the effect, or {@link #IMPOSSIBLE}. */

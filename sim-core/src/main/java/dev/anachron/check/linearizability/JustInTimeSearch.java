@@ -2,6 +2,7 @@ package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 
 import java.util.Arrays;
 import java.util.BitSet;
@@ -336,6 +337,6 @@ final class JustInTimeSearch {
     }
 
     private boolean within(int state, long ceiling) {
-        return ceiling == Long.MAX_VALUE || SingleCopy.number(effects.value(state)) <= ceiling;
+        return ceiling == Long.MAX_VALUE || Operations.number(effects.value(state)) <= ceiling;
     }
 }

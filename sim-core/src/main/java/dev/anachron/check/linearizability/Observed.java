@@ -5,6 +5,7 @@ import dev.anachron.base.Value;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The values that were read of a text or a list that clients only write, append to, delete and
@@ -75,17 +76,12 @@ final class Observed {
         return calls.stream().anyMatch(call -> call.command() instanceof Command.Append);
     }
 
-    /** A test for the type of value that a command leaves. */
-    private interface Kind {
-        boolean holds(Command command);
-    }
-
-    private static boolean all(List<Call> calls, Kind kind) {
+    private static boolean all(List<Call> calls, Predicate<Command> kind) {
         return calls.stream()
                 .map(Call::command)
                 .allMatch(command -> command.readsOnly()
                         || command instanceof Command.Delete
-                        || kind.holds(command));
+                        || kind.test(command));
     }
 
     private static boolean ofTexts(Command command) {

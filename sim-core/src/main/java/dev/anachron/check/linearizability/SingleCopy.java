@@ -2,6 +2,7 @@ package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,13 +40,8 @@ public final class SingleCopy implements Model {
     }
 
     private static @Nullable Value granted(Value lastToken, Value.Grant grant) {
-        return lastToken.equals(Value.NIL) || grant.token() > number(lastToken)
+        return lastToken.equals(Value.NIL) || grant.token() > Operations.number(lastToken)
                 ? Value.of(grant.token())
                 : null;
-    }
-
-    /** A state as a number; nil counts as zero. */
-    static long number(Value state) {
-        return state instanceof Value.Int number ? number.number() : 0;
     }
 }

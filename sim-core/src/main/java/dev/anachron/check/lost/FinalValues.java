@@ -1,6 +1,7 @@
 package dev.anachron.check.lost;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Counts;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -56,7 +57,7 @@ final class FinalValues {
                         "shows all that was acknowledged."
                                 + (unanswered == 0
                                         ? ""
-                                        : " " + NothingLost.counted(unanswered, "other", "others")
+                                        : " " + Counts.of(unanswered, "other")
                                                 + " had no answer."));
     }
 

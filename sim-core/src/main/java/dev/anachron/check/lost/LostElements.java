@@ -1,6 +1,7 @@
 package dev.anachron.check.lost;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
@@ -142,7 +143,7 @@ final class LostElements {
             return Verdict.invalid(
                     surprised.client() + " read " + surprise.text()
                             + ", which had not been added by then.",
-                    List.of(NothingLost.evidence(surprised, surprised.text())));
+                    List.of(Evidence.of(surprised)));
         }
         if (kept == 0) {
             return Verdict.untested("Nothing was read after it had been added.");
@@ -154,7 +155,7 @@ final class LostElements {
 
     private static List<Evidence> proof(Element element, Operation lastRead) {
         List<Evidence> proof = new ArrayList<>();
-        proof.add(NothingLost.evidence(element.added, element.added.text()));
+        proof.add(Evidence.of(element.added));
         Operation shown = element.lastShown;
         if (shown != null) {
             proof.add(NothingLost.evidence(shown, shown.client() + " still read it"));
@@ -167,7 +168,7 @@ final class LostElements {
     private String old() {
         return late == 0
                 ? ""
-                : " " + NothingLost.counted(late, "element was", "elements were")
+                : " " + Counts.of(late, "element was", "elements were")
                         + " missing in earlier reads and came back; the oldest read was "
                         + SimTime.length(oldestNanos) + " out of date.";
     }

@@ -3,7 +3,7 @@ package dev.anachron.check.observed;
 import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.Command;
-import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class SumBound {
      */
     SumBound(int sign, @Nullable Operation reset, List<Operation> additions) {
         this.sign = sign;
-        this.start = reset == null ? 0 : number(Effect.of(reset));
+        this.start = reset == null ? 0 : Operations.number(Effect.of(reset));
         this.required = steps(additions.stream()
                 .filter(one ->
                         one.ok() && amount(one) > 0 && (reset == null || reset.precedes(one)))
@@ -97,7 +97,7 @@ final class SumBound {
     /** The most that the read can contain of the required changes. */
     private long shown(Operation read) {
         int called = firstIndex(allowed, step -> step.change.invokedNanos() > read.returnedNanos());
-        return Math.max(0, sign * (number(read.value()) - start) - sum(allowed, called));
+        return Math.max(0, sign * (Operations.number(read.value()) - start) - sum(allowed, called));
     }
 
     private static long sum(List<Step> steps, int count) {
@@ -106,9 +106,5 @@ final class SumBound {
 
     private long amount(Operation addition) {
         return sign * ((Command.Add) addition.command()).delta();
-    }
-
-    private static long number(@Nullable Value value) {
-        return value instanceof Value.Int known ? known.number() : 0;
     }
 }

@@ -1,7 +1,9 @@
 package dev.anachron.check.order;
 
+import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.check.order.Answers.Lack;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -90,7 +92,9 @@ final class AmbiguousAnswers {
             boolean first = slot == writers.begin(object) && change == changes[0];
             kinds[object] = first || kinds[object] == kind ? kind : Kind.OTHER;
             slots[change] = slot;
-            Value left = kind == Kind.REGISTER ? Effect.of(operation) : item(operation.command());
+            Value left = kind == Kind.REGISTER
+                    ? Effect.of(operation)
+                    : Operations.addedItem(operation.command());
             if (left != null) {
                 leaving.computeIfAbsent(List.of(object, left), unused -> new ArrayList<>(1))
                         .add(change);
@@ -118,16 +122,6 @@ final class AmbiguousAnswers {
             return append.item() instanceof Value.Text ? Kind.OTHER : Kind.COLLECTION;
         }
         return Effect.of(change) == null ? Kind.COLLECTION : Kind.REGISTER;
-    }
-
-    /** The item that a command puts into a collection; null for other commands. */
-    private static @Nullable Value item(Command command) {
-        if (command instanceof Command.Insert insert) {
-            return insert.item();
-        } else if (command instanceof Command.Enqueue enqueue) {
-            return enqueue.item();
-        }
-        return command instanceof Command.Append append ? append.item() : null;
     }
 
     /** The number of changes examined so far. */
@@ -179,18 +173,8 @@ final class AmbiguousAnswers {
         for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
             int[] own = writers.changes(slot);
             long least = sums[own[own.length - 1]] - missing;
-            int low = 0;
-            int high = own.length - 1;
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (sums[own[middle]] >= least) {
-                    high = middle;
-                } else {
-                    low = middle + 1;
-                }
-            }
             if (least > 0) {
-                found.add(own[low]);
+                found.add(own[BinarySearch.first(0, own.length - 1, i -> sums[own[i]] >= least)]);
             }
         }
         return found.toArray();
@@ -236,7 +220,7 @@ final class AmbiguousAnswers {
     }
 
     private @Nullable Lack tooSmall(int read, int[] due) {
-        long returned = on.operation(read).value() instanceof Value.Int sum ? sum.number() : 0;
+        long returned = Operations.sum(on.operation(read));
         long least = 0;
         for (int at = 0; at < due.length; at++) {
             least += proven(due[at]);
@@ -254,7 +238,7 @@ final class AmbiguousAnswers {
         return prefixes
                 ? sums[addition]
                 : sums[addition]
-                        - GrowingCounter.delta(on.operation(addition))
+                        - Operations.delta(on.operation(addition))
                         + units[slots[addition]];
     }
 
@@ -269,8 +253,7 @@ final class AmbiguousAnswers {
             int earlier = through.applyAsInt(change);
             if (earlier >= 0
                     && !(on.operation(read).value() instanceof Value.Siblings)
-                    && GrowingCounter.sum(on.operation(earlier))
-                            > GrowingCounter.sum(on.operation(read))) {
+                    && Operations.sum(on.operation(earlier)) > Operations.sum(on.operation(read))) {
                 return new Lack(new int[] {change}, new int[] {earlier});
             }
         }
@@ -291,7 +274,7 @@ final class AmbiguousAnswers {
             for (int change : prefixes ? upTo(last).toArray() : new int[] {last}) {
                 work++;
                 Command command = on.operation(change).command();
-                Value item = item(command);
+                Value item = Operations.addedItem(command);
                 if (item != null
                         && !there.contains(item)
                         && !dequeued[object]

@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,29 +108,12 @@ final class DependenciesBuilder {
                 byStore, shown.length > 0, opaque, several, ofReads, ofChanges, ofRefusals);
     }
 
-    boolean[] inOrder() {
-        boolean[] ordered = new boolean[objects];
+    boolean[] byObject(Predicate<ObjectChanges> property) {
+        boolean[] has = new boolean[objects];
         for (int i = 0; i < objects; i++) {
-            Elements elements = byObject.get(i).elements();
-            ordered[i] = elements != null && elements.inOrder();
+            has[i] = property.test(byObject.get(i));
         }
-        return ordered;
-    }
-
-    boolean[] growing() {
-        boolean[] growing = new boolean[objects];
-        for (int i = 0; i < objects; i++) {
-            growing[i] = byObject.get(i).growing();
-        }
-        return growing;
-    }
-
-    boolean[] registers() {
-        boolean[] registers = new boolean[objects];
-        for (int i = 0; i < objects; i++) {
-            registers[i] = byObject.get(i).register();
-        }
-        return registers;
+        return has;
     }
 
     private void keep() {
@@ -140,7 +124,7 @@ final class DependenciesBuilder {
                     operation.outcome() == Outcome.FAIL || impossible.contains(operation.id());
             if (never || operation.command().locks() || (!operation.ok() && operation.isRead())) {
                 if (never && Effect.of(operation) != null) {
-                    changes(operation).failed(operation);
+                    number(operation.command().key());
                 }
                 continue;
             }
@@ -166,10 +150,6 @@ final class DependenciesBuilder {
             firstChangeNanos.add(SimTime.NEVER);
             return byObject.size() - 1;
         });
-    }
-
-    private ObjectChanges changes(Operation operation) {
-        return byObject.get(number(operation.command().key()));
     }
 
     private void findSources() {

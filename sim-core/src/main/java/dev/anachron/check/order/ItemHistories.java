@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Divides the history of a set into one for each item, since changes of different items commute. */
@@ -71,27 +70,14 @@ final class ItemHistories {
     }
 
     private static Operation answered(Operation read, Value value) {
-        return new Operation(
-                read.id(),
-                read.client(),
-                read.process(),
-                read.command(),
-                read.invokedNanos(),
-                read.returnedNanos(),
-                read.outcome(),
-                value,
-                read.version(),
-                read.position(),
-                read.servedBy());
+        return read.part(read.command(), read.outcome(), value);
     }
 
     /** The verdict on a breach in the history of one item, with the whole answers of its reads. */
     static Verdict breach(Dependencies set, Value item, List<Evidence> proof) {
         BitSet ids = new BitSet();
         proof.forEach(piece -> ids.set(piece.operation()));
-        int[] named = IntStream.range(0, set.size())
-                .filter(i -> ids.get(set.operation(i).id()))
-                .toArray();
+        int[] named = set.select(i -> ids.get(set.operation(i).id()));
         String reads = Arrays.stream(named)
                 .mapToObj(set::operation)
                 .filter(Operation::isRead)

@@ -20,7 +20,6 @@ final class ObjectChanges {
     private final Map<Value, Integer> byValue = new LinkedHashMap<>();
     private final Map<Value, Integer> second = new LinkedHashMap<>();
     private final NavigableMap<Version, Integer> byVersion = new TreeMap<>();
-    private final Map<Value, Integer> withoutEffect = new LinkedHashMap<>();
     private @Nullable Elements elements;
     private boolean written;
     private boolean growing = true;
@@ -55,13 +54,6 @@ final class ObjectChanges {
         }
     }
 
-    void failed(Operation operation) {
-        Value written = Effect.of(operation);
-        if (written != null) {
-            withoutEffect.putIfAbsent(written, operation.id());
-        }
-    }
-
     /** Whether the object is only written as a whole, so that each read saw exactly one change. */
     boolean register() {
         return elements == null;
@@ -75,6 +67,12 @@ final class ObjectChanges {
     Elements elements() {
         boolean tell = elements != null && !written && elements.tell();
         return tell ? elements : null;
+    }
+
+    /** Whether reads also show the order of the changes. */
+    boolean inOrder() {
+        Elements shown = elements();
+        return shown != null && shown.inOrder();
     }
 
     /** Why reads of the object do not tell which changes they saw, as a sentence. */

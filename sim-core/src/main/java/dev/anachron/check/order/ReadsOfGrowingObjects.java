@@ -3,6 +3,7 @@ package dev.anachron.check.order;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the edges that follow from reads of lists, texts and sets that only grow. Such a read shows
@@ -27,49 +28,24 @@ public final class ReadsOfGrowingObjects {
      */
     private final int[] shownBy;
 
-    private ReadsOfGrowingObjects(Order order, Writers writers) {
+    private ReadsOfGrowingObjects(Order order) {
         this.order = order;
         this.on = order.dependencies();
-        this.writers = writers;
+        this.writers = on.writers();
         this.shownBy = new int[on.size()];
-    }
-
-    /** The reads among these operations that show several changes. */
-    public static int[] reads(Dependencies on, int[] operations) {
-        IntList found = new IntList();
-        for (int operation : operations) {
-            if (on.shows(operation)) {
-                found.add(operation);
-            }
-        }
-        return found.toArray();
     }
 
     /** The reads of all sessions that show several changes. */
     public static int[] reads(Dependencies on) {
-        int[] all = new int[on.size()];
-        for (int i = 0; i < all.length; i++) {
-            all[i] = i;
-        }
-        return reads(on, all);
+        return on.select(on::shows);
     }
 
     /**
      * For an order that contains the reads, each after the changes that it shows: puts each read
      * before the changes that it lacks.
      */
-    public static void around(Order order, Writers writers, int[] reads) {
-        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order, writers);
-        for (int read : reads) {
-            shown.mark(read);
-            for (int slot = shown.begin(read); slot < shown.end(read); slot++) {
-                int lacking = shown.firstLacking(read, slot);
-                if (lacking >= 0) {
-                    order.add(read, lacking, read);
-                }
-            }
-        }
-        shown.inOrder(reads);
+    public static void around(Order order, int[] reads) {
+        new ReadsOfGrowingObjects(order).beforeLacking(reads, null);
     }
 
     /**
@@ -77,21 +53,26 @@ public final class ReadsOfGrowingObjects {
      * a change from its past, that is a breach: the edge from the read to this change closes a
      * cycle.
      */
-    public static void amongKnown(Order order, Writers writers, int[] reads, Clocks clocks) {
-        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order, writers);
+    public static void amongKnown(Order order, int[] reads, Clocks clocks) {
+        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order);
+        shown.beforeLacking(reads, clocks);
+        for (int session = 0; session < shown.on.sessions(); session++) {
+            shown.onlyAtTheEnd(session);
+        }
+    }
+
+    /** Puts each read before the changes that it lacks; with clocks, only before those in its past. */
+    private void beforeLacking(int[] reads, @Nullable Clocks clocks) {
         for (int read : reads) {
-            shown.mark(read);
-            for (int slot = shown.begin(read); slot < shown.end(read); slot++) {
-                int lacking = shown.firstLacking(read, slot);
-                if (lacking >= 0 && clocks.precedes(lacking, read)) {
+            mark(read);
+            for (int slot = begin(read); slot < end(read); slot++) {
+                int lacking = firstLacking(read, slot);
+                if (lacking >= 0 && (clocks == null || clocks.precedes(lacking, read))) {
                     order.add(read, lacking, read);
                 }
             }
         }
-        shown.inOrder(reads);
-        for (int session = 0; session < shown.on.sessions(); session++) {
-            shown.onlyAtTheEnd(session);
-        }
+        inOrder(reads);
     }
 
     /**
@@ -100,11 +81,11 @@ public final class ReadsOfGrowingObjects {
      */
     private void onlyAtTheEnd(int session) {
         int[] last = new int[on.objects()];
-        for (int read : reads(on, on.chains()[session])) {
+        for (int read : on.select(session, on::shows)) {
             int before = last[on.object(read)] - 1;
             last[on.object(read)] = read + 1;
             int[] old = before < 0 ? new int[0] : on.shown(before);
-            if (old.length > 0 && on.inOrder(on.object(read)) && !begins(before, read)) {
+            if (old.length > 0 && on.inOrder(on.object(read)) && !on.showsPrefix(before, read)) {
                 mark(before);
                 for (int change : on.shown(read)) {
                     if (shownBy[change] != before + 1) {
@@ -119,8 +100,8 @@ public final class ReadsOfGrowingObjects {
      * For an order without the reads: puts the changes that each read shows before those that it
      * lacks.
      */
-    public static void between(Order order, Writers writers, int[] reads) {
-        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order, writers);
+    public static void between(Order order, int[] reads) {
+        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order);
         int[] last = new int[order.dependencies().chains().length];
         for (int read : shown.inOrder(reads)) {
             shown.mark(read);
@@ -137,7 +118,7 @@ public final class ReadsOfGrowingObjects {
     /** The order of changes that lists and texts show; empty if they contradict each other. */
     static Order listed(Dependencies on, int[] reads) {
         Order order = Order.empty(on);
-        new ReadsOfGrowingObjects(order, on.writers()).inOrder(reads);
+        new ReadsOfGrowingObjects(order).inOrder(reads);
         return order.sorted() == null ? Order.empty(on) : order;
     }
 
@@ -214,35 +195,16 @@ public final class ReadsOfGrowingObjects {
                     telling.add(read);
                     longest[object] = read + 1;
                 }
-            } else if (longest[object] == 0 || !begins(read, longest[object] - 1)) {
+            } else if (longest[object] == 0 || !on.showsPrefix(read, longest[object] - 1)) {
                 telling.add(read);
-                addInOrder(read);
+                order.addPath(on.shown(read), read);
                 longest[object] = longest[object] == 0 ? read + 1 : longest[object];
             }
         }
         return telling.toArray();
     }
 
-    /** Whether a list is the beginning of a longer one. */
-    private boolean begins(int read, int longer) {
-        int[] all = on.shown(read);
-        int[] more = on.shown(longer);
-        for (int i = 0; i < all.length; i++) {
-            if (i >= more.length || all[i] != more[i]) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     private boolean same(int read, int other) {
-        return on.shown(read).length == on.shown(other).length && begins(read, other);
-    }
-
-    private void addInOrder(int read) {
-        int[] all = on.shown(read);
-        for (int i = 1; i < all.length; i++) {
-            order.add(all[i - 1], all[i], read);
-        }
+        return on.shown(read).length == on.shown(other).length && on.showsPrefix(read, other);
     }
 }

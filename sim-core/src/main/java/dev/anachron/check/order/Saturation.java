@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.base.BinarySearch;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +43,6 @@ public final class Saturation {
         OPEN
     }
 
-    private int @Nullable [] sorted;
     private @Nullable Clocks clocks;
 
     /**
@@ -52,10 +53,10 @@ public final class Saturation {
      * @param bothWays whether to apply the second rule, too. Without it, only reads that found the
      *     initial state are put before later changes
      */
-    public Saturation(Order order, Writers writers, int[] reads, boolean bothWays) {
+    public Saturation(Order order, int[] reads, boolean bothWays) {
         this.order = order;
         this.on = order.dependencies();
-        this.writers = writers;
+        this.writers = on.writers();
         this.reads = reads;
         this.bothWays = bothWays;
     }
@@ -73,7 +74,7 @@ public final class Saturation {
             }
         }
         for (int round = 0; round < rounds && order.edges() <= edges; round++) {
-            sorted = order.sorted();
+            int[] sorted = order.sorted();
             if (sorted == null) {
                 return Outcome.CIRCULAR;
             }
@@ -100,11 +101,6 @@ public final class Saturation {
         for (int read : reads) {
             overwritten(read, now);
         }
-    }
-
-    /** The operations in an order that fits, after {@link Outcome#SETTLED}. */
-    public int[] sorted() {
-        return sorted == null ? new int[0] : sorted;
     }
 
     /** The vector clocks of the order, after {@link Outcome#SETTLED}. */
@@ -150,26 +146,12 @@ public final class Saturation {
         for (int slot = writers.begin(on.object(read));
                 slot < writers.end(on.object(read));
                 slot++) {
-            int first = firstAfter(source, writers.changes(slot), now);
             int[] all = writers.changes(slot);
+            int first = BinarySearch.first(0, all.length, i -> now.precedes(source, all[i]));
             int at = first < all.length && all[first] == read ? first + 1 : first;
             if (at < all.length && !now.precedes(read, all[at])) {
                 order.add(read, all[at], read);
             }
         }
-    }
-
-    private static int firstAfter(int source, int[] changes, Clocks now) {
-        int low = 0;
-        int high = changes.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (now.precedes(source, changes[middle])) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
     }
 }

@@ -45,7 +45,7 @@ public final class ShownPredecessors {
         ShownPredecessors shown = new ShownPredecessors(demanded);
 
         for (int session = 0; found == null && session < on.sessions(); session++) {
-            int[] reads = ReadsOfGrowingObjects.reads(on, on.chains()[session]);
+            int[] reads = on.select(session, on::shows);
             if (reads.length > 0 && !shown.fitOneView(reads, rule)) {
                 found = rule == Propagation.Rule.EARLIER_CHANGES
                         ? shown.ofWriters(reads)
@@ -61,7 +61,7 @@ public final class ShownPredecessors {
         Order view = rule == Propagation.Rule.EARLIER_CHANGES
                 ? demanded.copy()
                 : demanded.copy().withObjects();
-        ReadsOfGrowingObjects.between(view, on.writers(), reads);
+        ReadsOfGrowingObjects.between(view, reads);
         return view.sorted() != null;
     }
 

@@ -89,13 +89,14 @@ public final class Testable {
     }
 
     /** Whether some session had learnt of a change of an object before it read the object. */
-    public static boolean before(Dependencies on, int[] reads, Clocks clocks, Writers writers) {
+    public static boolean before(Dependencies on, int[] reads, Clocks clocks) {
+        Writers writers = on.writers();
         for (int read : reads) {
             int place = on.place(read);
             if (place == 1) {
                 continue;
             }
-            int previous = on.chains()[on.chain(read)][place - 2];
+            int previous = on.previous(read);
             for (int slot = writers.begin(on.object(read));
                     slot < writers.end(on.object(read));
                     slot++) {

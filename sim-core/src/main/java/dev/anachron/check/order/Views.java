@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.base.BinarySearch;
+import dev.anachron.check.SearchResult;
 import dev.anachron.check.Verdict;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -67,23 +69,16 @@ public final class Views {
     /** How many pasts the last call of {@link #raise} extended. */
     private int raisedNow;
 
-    /** The result for one session. */
-    private enum Outcome {
-        FITS,
-        BROKEN,
-        OPEN
-    }
-
     /**
      * Prepares to judge sessions by an order of changes without a cycle.
      *
      * @param sorted the operations of the order, topologically sorted
      */
-    public Views(Order changes, int[] sorted, Clocks clocks, Writers writers) {
+    public Views(Order changes, int[] sorted, Clocks clocks) {
         this.on = changes.dependencies();
         this.changes = changes;
         this.clocks = clocks;
-        this.writers = writers;
+        this.writers = on.writers();
         this.width = on.chains().length;
         this.nothing = new int[width];
         this.rank = ranks(sorted);
@@ -107,11 +102,9 @@ public final class Views {
         boolean open = false;
         for (int session = 0; session < on.sessions(); session++) {
             Order order = known.apply(session);
-            ReadsOfGrowingObjects.around(
-                    order, writers, ReadsOfGrowingObjects.reads(on, on.chains()[session]));
-            Saturation.Outcome outcome = new Saturation(
-                            order, writers, Reads.binding(on, session), false)
-                    .run(ROUNDS, EDGES);
+            ReadsOfGrowingObjects.around(order, on.select(session, on::shows));
+            Saturation.Outcome outcome =
+                    new Saturation(order, Reads.binding(on, session), false).run(ROUNDS, EDGES);
             if (outcome == Saturation.Outcome.CIRCULAR) {
                 return Witness.circular(order);
             }
@@ -127,7 +120,7 @@ public final class Views {
         int session = 0;
         while (session < on.sessions() && broken < 0) {
             switch (judge(session)) {
-                case BROKEN -> broken = session;
+                case NONE -> broken = session;
                 case OPEN -> {
                     open = true;
                     before.cut(firstEdge[session]);
@@ -162,7 +155,7 @@ public final class Views {
     }
 
     private Verdict broken(Order order, int session) {
-        new Saturation(order, writers, Reads.binding(on, session), false)
+        new Saturation(order, Reads.binding(on, session), false)
                 .run(Integer.MAX_VALUE, Integer.MAX_VALUE);
         return Witness.circular(order);
     }
@@ -184,7 +177,7 @@ public final class Views {
      * Finds the past of each operation of a session. Whether the edges found form a cycle is
      * checked later, by {@link #circular}.
      */
-    private Outcome judge(int session) {
+    private SearchResult judge(int session) {
         own = on.chains()[session];
         pasts = new int[own.length][];
         judged = new int[own.length][];
@@ -198,16 +191,16 @@ public final class Views {
                 if (on.binds(own[at])) {
                     int raised = demand(at);
                     if (raised == IMPOSSIBLE) {
-                        return Outcome.BROKEN;
+                        return SearchResult.NONE;
                     }
                     changed |= raised > 0;
                 }
             }
             if (work > budget()) {
-                return Outcome.OPEN;
+                return SearchResult.OPEN;
             }
         }
-        return Outcome.FITS;
+        return SearchResult.FITS;
     }
 
     /** Starts with the past that follows from the changes that the session saw. */
@@ -298,17 +291,7 @@ public final class Views {
         if (chain == on.chain(own[0])) {
             return on.place(change) - 1;
         }
-        int low = 0;
-        int high = at;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (pasts[middle][chain] >= on.place(change)) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
+        return BinarySearch.first(0, at, i -> pasts[i][chain] >= on.place(change));
     }
 
     /** Whether no earlier operation of the session comes after the change by now. */

@@ -12,7 +12,6 @@ import dev.anachron.trace.TraceEvent.Completed;
 import dev.anachron.trace.TraceEvent.Invoked;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,11 +121,6 @@ public final class WriteOrder {
     /** Whether the store has no leader that orders the writes. */
     public boolean leaderless() {
         return !writes.isEmpty();
-    }
-
-    /** The writes of a store without a leader, in the order in which they began. */
-    public Collection<Write> writes() {
-        return writes.values();
     }
 
     /** The committed writes, in the order in which they were committed. */

@@ -45,8 +45,9 @@ public final class WritesFollowReads implements OrderChecker {
          * every pair needs an edge.
          */
         private void follow(int[] chain) {
-            int lastRead =
-                    chain.length == 0 ? Dependencies.NONE : lastReadBefore(on.after(chain[0]));
+            int lastRead = chain.length == 0
+                    ? Dependencies.NONE
+                    : on.lastUpTo(on.after(chain[0]), i -> !on.isChange(i));
             boolean found = false;
             IntList sources = new IntList();
             IntList readers = new IntList();
@@ -73,15 +74,6 @@ public final class WritesFollowReads implements OrderChecker {
                     }
                 }
             }
-        }
-
-        private int lastReadBefore(int operation) {
-            int found = operation;
-            while (found >= 0 && on.isChange(found)) {
-                int place = on.place(found);
-                found = place > 1 ? on.chains()[on.chain(found)][place - 2] : Dependencies.NONE;
-            }
-            return found;
         }
     }
 

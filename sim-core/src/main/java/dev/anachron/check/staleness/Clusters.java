@@ -3,6 +3,8 @@ package dev.anachron.check.staleness;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
+import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
@@ -137,9 +139,6 @@ final class Clusters {
 
     /** The value of an operation; nil counts as the empty text. */
     private static Value value(Operation operation) {
-        Value value = operation.command() instanceof Command.Write write
-                ? write.value()
-                : operation.value();
-        return Value.isEmpty(value) ? Value.NIL : value;
+        return Effect.found(Operations.writtenOrRead(operation));
     }
 }

@@ -84,19 +84,15 @@ final class CommitOrder {
             int loose = versions.loose(one);
             for (int place = versions.begin(one) + 1; place < versions.end(one); place++) {
                 int before = Math.min(place, loose) - 1;
-                int earlier = before < versions.begin(one) ? -1 : owner(before);
-                if (earlier >= 0 && earlier != owner(place)) {
-                    sink.edge(earlier, owner(place), Edge.WW.label(one));
+                int earlier = before < versions.begin(one) ? -1 : versions.owner(before);
+                if (earlier >= 0 && earlier != versions.owner(place)) {
+                    sink.edge(earlier, versions.owner(place), Edge.WW.label(one));
                 }
             }
         }
         for (int i = 0; i < from.size(); i++) {
             sink.edge(from.get(i), to.get(i), Edge.WW.label(key.get(i)));
         }
-    }
-
-    private int owner(int place) {
-        return writers.owner(versions.writer(place));
     }
 
     Graph graph() {
@@ -117,7 +113,7 @@ final class CommitOrder {
             if (end - begin > 1) {
                 long[] sorted = new long[end - begin];
                 for (int i = begin; i < end; i++) {
-                    sorted[i - begin] = (long) components.at(owner(i)) << 32 | chain[i];
+                    sorted[i - begin] = (long) components.at(versions.owner(i)) << 32 | chain[i];
                 }
                 Arrays.sort(sorted);
                 for (int i = begin; i < end; i++) {

@@ -12,6 +12,7 @@ import dev.anachron.history.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /** Whether the transactions of a run kept an isolation level. */
 public final class IsolationChecker implements Checker {
@@ -33,7 +34,8 @@ public final class IsolationChecker implements Checker {
                         IsolationJudge.BUDGET,
                         transaction -> TransactionNumbers.of(run)
                                 .of(recorded.operation(transaction).id()))
-                .forEach((level, verdict) -> verdicts.put(level, placed(verdict, recorded)));
+                .forEach((level, verdict) ->
+                        verdicts.put(level, placed(verdict, recorded::operation)));
         return verdicts;
     };
 
@@ -72,9 +74,9 @@ public final class IsolationChecker implements Checker {
     }
 
     /** A run knows the times of its operations, which a history may not. */
-    static Verdict placed(Verdict verdict, Recorded recorded) {
+    static Verdict placed(Verdict verdict, IntFunction<Operation> operations) {
         List<Evidence> evidence = verdict.evidence().stream()
-                .map(piece -> placed(piece, recorded.operation(piece.operation())))
+                .map(piece -> placed(piece, operations.apply(piece.operation())))
                 .toList();
         return new Verdict(verdict.status(), verdict.reason(), evidence, verdict.tested());
     }

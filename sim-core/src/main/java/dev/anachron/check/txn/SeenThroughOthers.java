@@ -6,6 +6,7 @@ import dev.anachron.check.txn.CommitOrder.Sink;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.function.IntConsumer;
 
 /**
  * Finds reads of transactions that had seen another writer of the same key, also through others. Each
@@ -123,18 +124,14 @@ final class SeenThroughOthers {
         }
     }
 
-    private interface Earlier {
-        void see(int transaction);
-    }
-
     /** Names the transaction before one in its session, and each that it read from, as often as it did. */
-    private void each(int transaction, Earlier sink) {
+    private void each(int transaction, IntConsumer sink) {
         if (sessions.before(transaction) != NONE) {
-            sink.see(sessions.before(transaction));
+            sink.accept(sessions.before(transaction));
         }
         for (int i = on.first(transaction); on.ok(transaction) && i < on.end(transaction); i++) {
             if (reads.saw(i) >= 0) {
-                sink.see(writers.owner(reads.saw(i)));
+                sink.accept(writers.owner(reads.saw(i)));
             }
         }
     }

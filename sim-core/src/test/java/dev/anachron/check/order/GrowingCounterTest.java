@@ -7,8 +7,8 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.SearchResult;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.order.SerializationSearch.Outcome;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -53,18 +53,18 @@ class GrowingCounterTest {
             Serialization row, Function<Dependencies, List<Serialization>> model) {
         GrowingCounter counter = GrowingCounter.of(row);
         assertThat(counter).isNotNull();
-        Outcome truth = new SerializationSearch(row, false).run(100_000);
+        SearchResult truth = new SerializationSearch(row, false).run(100_000);
         String text = row.order().dependencies().history().operations().toString();
         Verdict refuted = counter.refuted();
         if (refuted != null) {
-            assertThat(truth).as(text).isEqualTo(Outcome.NONE);
+            assertThat(truth).as(text).isEqualTo(SearchResult.NONE);
             assertThat(possible(named(row, refuted), model))
                     .as(() -> "the evidence alone: " + refuted + " of " + text)
                     .isFalse();
             return "refuted";
         }
         if (counter.fits()) {
-            assertThat(truth).as(text).isEqualTo(Outcome.FITS);
+            assertThat(truth).as(text).isEqualTo(SearchResult.FITS);
             return "fits";
         }
         return "open";
@@ -73,7 +73,8 @@ class GrowingCounterTest {
     private static boolean possible(
             List<Operation> operations, Function<Dependencies, List<Serialization>> model) {
         return model.apply(built(operations)).stream()
-                .allMatch(row -> new SerializationSearch(row, false).run(100_000) == Outcome.FITS);
+                .allMatch(row ->
+                        new SerializationSearch(row, false).run(100_000) == SearchResult.FITS);
     }
 
     private static List<Operation> named(Serialization row, Verdict verdict) {
@@ -136,7 +137,7 @@ class GrowingCounterTest {
                 for (Serialization row : Serialization.ofViews(on)) {
                     assertThat(new SerializationSearch(row, false).run(100_000))
                             .as(on.history().operations().toString())
-                            .isEqualTo(Outcome.FITS);
+                            .isEqualTo(SearchResult.FITS);
                 }
             }
         }

@@ -7,8 +7,8 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.SearchResult;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.order.SerializationSearch.Outcome;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
@@ -53,17 +53,17 @@ class UniqueItemsTest {
     private static String conclusion(Serialization row, List<Operation> operations, int model) {
         UniqueItems carts = UniqueItems.of(row);
         assertThat(carts).isNotNull();
-        Outcome truth = new SerializationSearch(row, false).run(100_000);
+        SearchResult truth = new SerializationSearch(row, false).run(100_000);
         Verdict refuted = carts.refuted();
         if (refuted != null) {
-            assertThat(truth).as(operations::toString).isEqualTo(Outcome.NONE);
+            assertThat(truth).as(operations::toString).isEqualTo(SearchResult.NONE);
             assertThat(possible(named(operations, refuted), model))
                     .as(() -> "the evidence alone: " + refuted + " of " + operations)
                     .isFalse();
             return "refuted";
         }
         if (carts.fits()) {
-            assertThat(truth).as(operations::toString).isEqualTo(Outcome.FITS);
+            assertThat(truth).as(operations::toString).isEqualTo(SearchResult.FITS);
             return "fits";
         }
         return "open";
@@ -88,7 +88,8 @@ class UniqueItemsTest {
 
     private static boolean possible(List<Operation> operations, int model) {
         return MODELS.get(model).apply(built(operations)).stream()
-                .allMatch(row -> new SerializationSearch(row, false).run(100_000) == Outcome.FITS);
+                .allMatch(row ->
+                        new SerializationSearch(row, false).run(100_000) == SearchResult.FITS);
     }
 
     private static List<Operation> named(List<Operation> operations, Verdict verdict) {
