@@ -1,7 +1,7 @@
 package dev.anachron.bench;
 
 import dev.anachron.base.Value;
-import dev.anachron.check.linearizability.SingleCopy;
+import dev.anachron.check.SingleCopy;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 
@@ -26,8 +26,6 @@ final class PlainSearch {
         /** It would have had to remember too much. */
         GAVE_UP
     }
-
-    private static final SingleCopy MODEL = new SingleCopy();
 
     private final List<Operation> operations;
     private final int patience;
@@ -96,13 +94,13 @@ final class PlainSearch {
         Set<Seen> seen = new HashSet<>();
         BitSet effective = new BitSet(operations.size());
         Deque<Undo> undo = new ArrayDeque<>();
-        Value state = MODEL.initial();
+        Value state = Value.NIL;
         int event = next[0];
         while (next[0] != 0) {
             int call = operation[event];
             if (event == callOf[call]) {
                 Operation tried = operations.get(call);
-                Value after = MODEL.step(state, tried.command(), tried.value());
+                Value after = SingleCopy.step(state, tried.command(), tried.value());
                 effective.set(call);
                 if (after != null && seen.add(new Seen((BitSet) effective.clone(), after))) {
                     undo.push(new Undo(call, state));

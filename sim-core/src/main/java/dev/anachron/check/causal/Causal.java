@@ -18,20 +18,12 @@ import dev.anachron.check.order.Witness;
  * causes of an operation are the earlier operations of its session, the change that it read, and
  * their causes. Judged by the bad patterns of Bouajjani and others (POPL 2017), who call it CM.
  */
-public final class Causal implements OrderChecker {
-    @Override
-    public String name() {
-        return "causal";
-    }
-
-    @Override
-    public String promise() {
-        return "Every client sees causes before their effects, in some order of all changes.";
-    }
-
-    @Override
-    public Asked asked() {
-        return Asked.ANY;
+public final class Causal extends OrderChecker {
+    public Causal() {
+        super(
+                "causal",
+                Asked.ANY,
+                "Every client sees causes before their effects, in some order of all changes.");
     }
 
     @Override

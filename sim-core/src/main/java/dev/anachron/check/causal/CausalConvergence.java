@@ -30,20 +30,12 @@ import org.jspecify.annotations.Nullable;
  * follow reads are demanded in addition. Judged by the bad pattern <i>CyclicCF</i> and those of
  * weak causal consistency; the time is nearly linear in operations times sessions.
  */
-public final class CausalConvergence implements OrderChecker {
-    @Override
-    public String name() {
-        return "causal-convergence";
-    }
-
-    @Override
-    public String promise() {
-        return "Every client sees causes before their effects, and all agree on one order of changes.";
-    }
-
-    @Override
-    public Asked asked() {
-        return Asked.ANY;
+public final class CausalConvergence extends OrderChecker {
+    public CausalConvergence() {
+        super(
+                "causal-convergence",
+                Asked.ANY,
+                "Every client sees causes before their effects, and all agree on one order of changes.");
     }
 
     @Override

@@ -184,7 +184,7 @@ final class Contradiction {
     private boolean stillIllegal() {
         return pastForgotten
                 ? illegalWhateverItHeldAtFirst()
-                : illegal(List.of(effects.initial()), relaxedSince(Long.MIN_VALUE));
+                : illegal(List.of(Value.NIL), relaxedSince(Long.MIN_VALUE));
     }
 
     /**
@@ -207,7 +207,7 @@ final class Contradiction {
     /** All values that the object may have held just before a moment. */
     private List<Value> startsAt(long atNanos) {
         Set<Value> values = new LinkedHashSet<>();
-        values.add(effects.initial());
+        values.add(Value.NIL);
         for (Call call : calls) {
             if (call.invokedNanos() < atNanos) {
                 if (call.command() instanceof Write write) {

@@ -3,6 +3,7 @@ package dev.anachron.check.linearizability;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.LongTable;
+import dev.anachron.check.SingleCopy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -29,7 +30,6 @@ final class Effects {
 
     private long bytes;
 
-    private final Model model;
     private final Observed observed;
     private final boolean growing;
     private final Map<Value, Integer> numbers = new LinkedHashMap<>();
@@ -72,8 +72,7 @@ final class Effects {
     }
 
     /** Prepares the effects of these calls, and of the same calls without their outcomes. */
-    Effects(Model model, List<Call> calls) {
-        this.model = model;
+    Effects(List<Call> calls) {
         this.observed = Observed.by(calls);
         this.growing = growing(calls);
     }
@@ -95,11 +94,6 @@ final class Effects {
      */
     boolean growing() {
         return growing;
-    }
-
-    /** The initial value of the object. */
-    Value initial() {
-        return model.initial();
     }
 
     /** The number of a call's effect. */
@@ -230,6 +224,6 @@ final class Effects {
 
     private @Nullable Value after(Value before, Effect what) {
         boolean unseen = before.equals(Observed.UNSEEN) && what.command() instanceof Command.Append;
-        return unseen ? before : model.step(before, what.command(), what.result());
+        return unseen ? before : SingleCopy.step(before, what.command(), what.result());
     }
 }

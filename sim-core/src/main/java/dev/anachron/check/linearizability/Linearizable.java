@@ -2,6 +2,7 @@ package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Value;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.TimedEvidence;
@@ -35,8 +36,7 @@ import org.jspecify.annotations.Nullable;
  * {@link GrowingCollection} decides large sets and lists that only grow, and
  * {@linkplain Widening a search} decides everything else.
  */
-public final class Linearizable implements Checker {
-    private final Model model = new SingleCopy();
+public final class Linearizable extends AbstractChecker {
     private final Budget budget;
 
     public Linearizable() {
@@ -45,18 +45,11 @@ public final class Linearizable implements Checker {
 
     /** A checker with another budget for each object. */
     public Linearizable(Budget budget) {
+        super(
+                "linearizable",
+                "Every operation takes effect at one instant between its call and its return, as if"
+                        + " there were a single copy.");
         this.budget = budget;
-    }
-
-    @Override
-    public String name() {
-        return "linearizable";
-    }
-
-    @Override
-    public String promise() {
-        return "Every operation takes effect at one instant between its call and its return, as if"
-                + " there were a single copy.";
     }
 
     @Override
@@ -143,9 +136,9 @@ public final class Linearizable implements Checker {
         return certain;
     }
 
-    private Schedule schedule(List<Operation> operations) {
+    private static Schedule schedule(List<Operation> operations) {
         List<Call> calls = Call.of(operations);
-        return Schedule.of(new Effects(model, calls), calls);
+        return Schedule.of(new Effects(calls), calls);
     }
 
     /** By key, the operations on objects that zones cannot decide. */

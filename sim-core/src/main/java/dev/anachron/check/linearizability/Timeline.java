@@ -1,6 +1,7 @@
 package dev.anachron.check.linearizability;
 
-import java.util.Arrays;
+import dev.anachron.check.order.IntList;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,8 +24,7 @@ final class Timeline {
 
     private final int[] slotOf;
     private int slots;
-    private int[] freed = new int[Long.SIZE];
-    private int freedCount;
+    private final IntList freed = new IntList();
     private final Returns open = new Returns();
 
     private Timeline(int calls) {
@@ -65,7 +65,7 @@ final class Timeline {
     private void open(Call call, int index) {
         events[size++] = index;
         if (call.certain()) {
-            slotOf[index] = freedCount > 0 ? freed[--freedCount] : slots++;
+            slotOf[index] = freed.size() > 0 ? freed.removeLast() : slots++;
             open.add(call.returnedNanos(), index, 0);
         }
     }
@@ -75,10 +75,7 @@ final class Timeline {
         open.removeFirst();
         returnAt[index] = size;
         events[size++] = ~index;
-        if (freedCount == freed.length) {
-            freed = Arrays.copyOf(freed, 2 * freedCount);
-        }
-        freed[freedCount++] = slotOf[index];
+        freed.add(slotOf[index]);
     }
 
     int size() {

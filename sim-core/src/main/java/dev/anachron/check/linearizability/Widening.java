@@ -27,13 +27,11 @@ final class Widening {
     private static final int EASY = 1_000;
 
     private final Schedule schedule;
-    private final List<Value> start;
     private final Budget budget;
     private long explored;
 
     private Widening(Schedule schedule, Budget budget) {
         this.schedule = schedule;
-        this.start = List.of(schedule.effects().initial());
         this.budget = budget;
     }
 
@@ -69,7 +67,7 @@ final class Widening {
             return new Found(Answer.OUT_OF_TIME, -1, explored);
         }
         Budget part = new Budget(configurations, budget.bytes());
-        Found found = JustInTimeSearch.following(most, schedule, start, part);
+        Found found = JustInTimeSearch.following(most, schedule, List.of(Value.NIL), part);
         explored += found.explored();
         return new Found(found.answer(), found.stuck(), explored);
     }

@@ -1,5 +1,7 @@
 package dev.anachron.check.linearizability;
 
+import static dev.anachron.check.Operations.writtenOrRead;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -188,11 +190,11 @@ record Wording(String sentence, List<Operation> operations) {
             }
         }
         for (Operation there : known) {
-            if (!there.precedes(read) || valueOf(there).equals(read.value())) {
+            if (!there.precedes(read) || writtenOrRead(there).equals(read.value())) {
                 continue;
             }
             for (Operation newer : known) {
-                Operation older = valueOf(newer).equals(valueOf(there))
+                Operation older = writtenOrRead(newer).equals(writtenOrRead(there))
                         ? before(newer, read.value(), known)
                         : null;
                 if (older != null && there.isRead() && isNewer(read, there)) {
@@ -229,7 +231,7 @@ record Wording(String sentence, List<Operation> operations) {
                 asked(read, newer) + ", but " + happened(newer) + " at "
                         + SimTime.moment(newer.returnedNanos(), read.invokedNanos()) + ", and "
                         + later.client() + " read " + later.value().text() + " later, too: "
-                        + valueOf(read).text() + " had been overwritten.",
+                        + writtenOrRead(read).text() + " had been overwritten.",
                 newer,
                 read,
                 later);
@@ -238,7 +240,7 @@ record Wording(String sentence, List<Operation> operations) {
     private static @Nullable Operation before(
             Operation operation, Value value, Set<Operation> known) {
         return known.stream()
-                .filter(other -> valueOf(other).equals(value) && other.precedes(operation))
+                .filter(other -> writtenOrRead(other).equals(value) && other.precedes(operation))
                 .findFirst()
                 .orElse(null);
     }
@@ -255,13 +257,6 @@ record Wording(String sentence, List<Operation> operations) {
                 + (operation.isRead()
                         ? "'s read of " + operation.value().text()
                         : "'s " + operation.command().text());
-    }
-
-    /** The value of a register when the operation took effect. */
-    private static Value valueOf(Operation operation) {
-        return operation.command() instanceof Command.Write write
-                ? write.value()
-                : operation.value();
     }
 
     private static Wording general(

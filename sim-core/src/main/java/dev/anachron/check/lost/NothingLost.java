@@ -92,8 +92,4 @@ public final class NothingLost extends AbstractChecker {
                 + (lost.size() > NAMED ? " and " + (lost.size() - NAMED) + " more" : "")
                 + (lost.size() == 1 ? " is" : " are");
     }
-
-    static String counted(long count, String one, String several) {
-        return count + " " + (count == 1 ? one : several);
-    }
 }

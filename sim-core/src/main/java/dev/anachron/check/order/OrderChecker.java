@@ -1,22 +1,29 @@
 package dev.anachron.check.order;
 
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 
 /** A checker of a model that covers all objects together and is judged by {@link Dependencies}. */
-public interface OrderChecker extends Checker {
+public abstract class OrderChecker extends AbstractChecker {
+    private final Asked asked;
+
+    protected OrderChecker(String name, Asked asked, String promise) {
+        super(name, promise);
+        this.asked = asked;
+    }
+
     /** The verdict on a history in which no read returned a value that was never written. */
-    Verdict decide(Dependencies dependencies);
+    public abstract Verdict decide(Dependencies dependencies);
 
     /** Whether it needs to know what each client had heard of, which takes {@link Clocks}. */
-    default boolean needsClocks() {
+    public boolean needsClocks() {
         return true;
     }
 
     /** The verdict on any history. */
-    default Verdict check(Dependencies dependencies) {
+    public Verdict check(Dependencies dependencies) {
         Verdict thinAir = Reads.thinAir(dependencies);
         if (thinAir != null) {
             return thinAir;
@@ -31,12 +38,10 @@ public interface OrderChecker extends Checker {
      * Tries to settle a verdict that is open because some answers do not tell which change was
      * seen. Returns the first verdict if that fails.
      */
-    default Verdict settled(Dependencies dependencies, Verdict first) {
-        return first;
-    }
+    public abstract Verdict settled(Dependencies dependencies, Verdict first);
 
     /** Which order of changes the model asks for. */
-    enum Asked {
+    public enum Asked {
         /** Any order that explains the answers. */
         ANY,
         /** The store's order, if it is known, and it must explain the answers. */
@@ -45,20 +50,15 @@ public interface OrderChecker extends Checker {
         STORED
     }
 
-    /** Which order of changes the model asks for. */
-    default Asked asked() {
-        return Asked.STORED;
-    }
-
     /**
      * The verdict on a run. What a counter returned depends on all changes before, and the store may
      * have lost or repeated some. So the store's order proves that a model holds only if it gives
      * every answer. Otherwise the answers decide.
      */
     @Override
-    default Verdict check(Dossier run) {
+    public Verdict check(Dossier run) {
         Dependencies on = Dependencies.of(run);
-        if (asked() == Asked.STORED) {
+        if (asked == Asked.STORED) {
             return on.byVersionsAndAnswers(this::check);
         }
         Verdict asStored = check(on);
@@ -67,13 +67,13 @@ public interface OrderChecker extends Checker {
         }
         boolean decides = asStored.status() == Status.VALID
                 ? on.storeGivesSums()
-                : asStored.status() == Status.INVALID && asked() == Asked.EXPLAINING;
+                : asStored.status() == Status.INVALID && asked == Asked.EXPLAINING;
         return decides ? unlessAnswersDiffer(on, asStored) : check(on.byAnswers());
     }
 
     /** Versions only suggest which deletion a read of nothing saw, and what an unmet condition found. */
     private Verdict unlessAnswersDiffer(Dependencies on, Verdict asStored) {
-        if (asked() != Asked.ANY || !on.sourcesByStore()) {
+        if (asked != Asked.ANY || !on.sourcesByStore()) {
             return asStored;
         }
         Verdict answered = check(on.byAnswers());
@@ -83,14 +83,14 @@ public interface OrderChecker extends Checker {
     }
 
     /** The verdict on a run without a search, which stays open if only a search can decide. */
-    default Verdict atOnce(Dossier run) {
+    public Verdict atOnce(Dossier run) {
         Dependencies on = Dependencies.of(run);
         return needsClocks() && Clocks.tooLarge(on) ? Verdict.unknown("") : decide(on);
     }
 
     /** Judges all shards together, because the model covers all objects. */
     @Override
-    default Verdict judge(Dossier run) {
+    public Verdict judge(Dossier run) {
         return check(run);
     }
 }

@@ -3,7 +3,7 @@ package dev.anachron.check.order;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.SearchResult;
-import dev.anachron.check.linearizability.SingleCopy;
+import dev.anachron.check.SingleCopy;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +32,6 @@ final class SerializationSearch {
     private final Dependencies on;
     private final Serialization goal;
     private final boolean unknownSwaps;
-    private final SingleCopy copy = new SingleCopy();
     private final int[] open;
     /** By change, its place in the order of trying; valid for the changes of the latest choice. */
     private final int[] urgency;
@@ -279,7 +278,7 @@ final class SerializationSearch {
         Operation o = on.operation(i);
         Value before = held[on.object(i)].value;
         if (goal.judges(i)) {
-            return copy.step(before, o.command(), o.ok() ? o.value() : null);
+            return SingleCopy.step(before, o.command(), o.ok() ? o.value() : null);
         }
         Command command = o.command();
         if (!command.conditional()) {

@@ -151,11 +151,7 @@ public final class Witness {
         for (int at = on.place(read); on.shows(read) && at < own.length; at++) {
             boolean same = on.shows(own[at]) && on.object(own[at]) == on.object(read);
             if (same && order.from(edge) != read && on.saw(own[at], order.to(edge))) {
-                int[] before = on.shown(read);
-                int[] now = on.shown(own[at]);
-                boolean begins = now.length >= before.length
-                        && Arrays.equals(before, Arrays.copyOf(now, before.length));
-                if (!begins) {
+                if (!on.showsPrefix(read, own[at])) {
                     named.add(own[at]);
                 }
                 return;

@@ -20,20 +20,12 @@ import dev.anachron.check.order.Witness;
  * by a value that was never written, or if the store's log has a client's changes out of order. Sets
  * and lists show more.
  */
-public final class ConsistentPrefix implements OrderChecker {
-    @Override
-    public String name() {
-        return "consistent-prefix";
-    }
-
-    @Override
-    public String promise() {
-        return "Every read returns what some beginning of one order of all changes gives.";
-    }
-
-    @Override
-    public Asked asked() {
-        return Asked.EXPLAINING;
+public final class ConsistentPrefix extends OrderChecker {
+    public ConsistentPrefix() {
+        super(
+                "consistent-prefix",
+                Asked.EXPLAINING,
+                "Every read returns what some beginning of one order of all changes gives.");
     }
 
     @Override

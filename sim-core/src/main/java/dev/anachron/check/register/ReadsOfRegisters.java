@@ -1,6 +1,6 @@
 package dev.anachron.check.register;
 
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.ProgramOrder;
@@ -15,13 +15,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Judges each read of each register separately. Objects that are not registers are skipped. */
-public abstract class ReadsOfRegisters implements Checker {
+public abstract class ReadsOfRegisters extends AbstractChecker {
     /** The verdict on a history without registers. */
     public static final Verdict NOT_JUDGED = Verdict.untested(
             "This is a promise about registers, which are only read, written and deleted, and no"
                     + " object here is one.");
 
     private static final Question<List<Register>> REGISTERS = ReadsOfRegisters::registers;
+
+    ReadsOfRegisters(String name, String promise) {
+        super(name, promise);
+    }
 
     /** Whether the promise restricts the read. */
     abstract boolean binds(Register register, Operation read);

@@ -8,15 +8,11 @@ import dev.anachron.history.Operation;
  * disagree on the order of concurrent writes; linearizability excludes this.
  */
 public final class Regular extends ReadsOfRegisters {
-    @Override
-    public String name() {
-        return "regular";
-    }
-
-    @Override
-    public String promise() {
-        return "A read of a register returns a value that was written meanwhile, or one that had not"
-                + " certainly been overwritten when it began.";
+    public Regular() {
+        super(
+                "regular",
+                "A read of a register returns a value that was written meanwhile, or one that had not"
+                        + " certainly been overwritten when it began.");
     }
 
     @Override

@@ -8,15 +8,11 @@ import dev.anachron.history.Operation;
  * anything.
  */
 public final class Safe extends ReadsOfRegisters {
-    @Override
-    public String name() {
-        return "safe";
-    }
-
-    @Override
-    public String promise() {
-        return "A read of a register that no write overlaps returns a value that had not certainly"
-                + " been overwritten when it began.";
+    public Safe() {
+        super(
+                "safe",
+                "A read of a register that no write overlaps returns a value that had not certainly"
+                        + " been overwritten when it began.");
     }
 
     @Override

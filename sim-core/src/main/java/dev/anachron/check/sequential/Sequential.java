@@ -25,7 +25,7 @@ import dev.anachron.check.order.Witness;
  * does not, another order may. To find it is NP-complete (Gibbons and Korach, "Testing shared memories", 1997): first all edges that follow
  * for certain are added, then a search with a budget looks for an order.
  */
-public final class Sequential implements OrderChecker {
+public final class Sequential extends OrderChecker {
     /** The search may take this many steps per operation, and at least a million. */
     private static final long STEPS_PER_OPERATION = 20;
 
@@ -44,27 +44,16 @@ public final class Sequential implements OrderChecker {
      * @param budget the number of steps that the search may take at least
      */
     public Sequential(long budget) {
+        super(
+                "sequential",
+                Asked.ANY,
+                "All operations fit one order that keeps that of every client.");
         this.budget = budget;
-    }
-
-    @Override
-    public String name() {
-        return "sequential";
-    }
-
-    @Override
-    public String promise() {
-        return "All operations fit one order that keeps that of every client.";
     }
 
     @Override
     public Checker within(long steps) {
         return new Sequential(steps);
-    }
-
-    @Override
-    public Asked asked() {
-        return Asked.ANY;
     }
 
     @Override

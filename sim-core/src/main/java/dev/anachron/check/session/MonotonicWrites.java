@@ -28,16 +28,13 @@ import org.jspecify.annotations.Nullable;
  * the changes, if this is known. That order also shows a change that was sent twice and applied
  * again after a later one.
  */
-public final class MonotonicWrites implements OrderChecker {
-    @Override
-    public String name() {
-        return "monotonic-writes";
-    }
-
-    @Override
-    public String promise() {
-        return "The changes of a client take effect in the order in which it made them, and none"
-                + " is seen without the earlier ones.";
+public final class MonotonicWrites extends OrderChecker {
+    public MonotonicWrites() {
+        super(
+                "monotonic-writes",
+                Asked.STORED,
+                "The changes of a client take effect in the order in which it made them, and none"
+                        + " is seen without the earlier ones.");
     }
 
     @Override

@@ -18,20 +18,12 @@ import dev.anachron.check.order.Witness;
  * read your writes, monotonic reads and monotonic writes (Brzezinski, Sobaniec and Wawrzyniak,
  * 2004).
  */
-public final class Pram implements OrderChecker {
-    @Override
-    public String name() {
-        return "pram";
-    }
-
-    @Override
-    public String promise() {
-        return "Every client sees the changes of each client in the order in which that one made them.";
-    }
-
-    @Override
-    public Asked asked() {
-        return Asked.ANY;
+public final class Pram extends OrderChecker {
+    public Pram() {
+        super(
+                "pram",
+                Asked.ANY,
+                "Every client sees the changes of each client in the order in which that one made them.");
     }
 
     @Override

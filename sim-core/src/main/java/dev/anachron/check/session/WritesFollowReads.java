@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * that its client had read before it, and it is never seen without them ({@link Propagation}). A
  * wrong order shows if the order of the store is known; otherwise only a cycle shows one.
  */
-public final class WritesFollowReads implements OrderChecker {
+public final class WritesFollowReads extends OrderChecker {
     private static final String UNTESTED = "no client changed anything after a read.";
 
     private static final class Made {
@@ -99,15 +99,12 @@ public final class WritesFollowReads implements OrderChecker {
         return null;
     }
 
-    @Override
-    public String name() {
-        return "writes-follow-reads";
-    }
-
-    @Override
-    public String promise() {
-        return "A change takes effect after everything that its client had read before, and is"
-                + " never seen without it.";
+    public WritesFollowReads() {
+        super(
+                "writes-follow-reads",
+                Asked.STORED,
+                "A change takes effect after everything that its client had read before, and is"
+                        + " never seen without it.");
     }
 
     @Override

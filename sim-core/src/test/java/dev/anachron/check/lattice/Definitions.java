@@ -2,7 +2,7 @@ package dev.anachron.check.lattice;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
-import dev.anachron.check.linearizability.SingleCopy;
+import dev.anachron.check.SingleCopy;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 
@@ -579,7 +579,7 @@ final class Definitions {
                         ? all.get(earlier).command().appliedTo(held)
                         : held;
             }
-            return new SingleCopy().step(held, o.command(), o.ok() ? o.value() : null) != null;
+            return SingleCopy.step(held, o.command(), o.ok() ? o.value() : null) != null;
         }
         return source[asking] == NOBODY || source[asking] == held(row, asking);
     }

@@ -1,6 +1,7 @@
 package dev.anachron.check.linearizability;
 
 import dev.anachron.base.Value;
+import dev.anachron.check.SingleCopy;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import java.util.List;
@@ -8,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The definition of linearizability, tried out: is there any order that fits? */
 public final class EveryOrder {
-    private static final Model MODEL = new SingleCopy();
 
     private EveryOrder() {}
 
@@ -19,7 +19,7 @@ public final class EveryOrder {
             all |= operations.get(i).outcome() == Outcome.FAIL ? 0 : 1 << i;
             binding |= operations.get(i).ok() ? 1 << i : 0;
         }
-        return fits(MODEL.initial(), operations, all, binding);
+        return fits(Value.NIL, operations, all, binding);
     }
 
     /** Tries every operation that may come next; one of unknown outcome may be left out. */
@@ -49,6 +49,6 @@ public final class EveryOrder {
     }
 
     private static @Nullable Value step(Value state, Operation o) {
-        return MODEL.step(state, o.command(), o.ok() ? o.value() : null);
+        return SingleCopy.step(state, o.command(), o.ok() ? o.value() : null);
     }
 }

@@ -75,8 +75,7 @@ class GrowingCollectionTest {
 
     private static boolean legal(List<Operation> operations) {
         List<Call> calls = Call.of(operations);
-        return Widening.run(
-                        Schedule.of(new Effects(new SingleCopy(), calls), calls), Budget.DEFAULT)
+        return Widening.run(Schedule.of(new Effects(calls), calls), Budget.DEFAULT)
                 .legal();
     }
 

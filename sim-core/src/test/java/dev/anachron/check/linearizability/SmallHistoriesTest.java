@@ -62,7 +62,7 @@ class SmallHistoriesTest {
                 ? written == Written.ONE_OF_TWO
                 : (register.clash() == null) == fits;
         List<Call> calls = Call.of(operations);
-        Schedule schedule = Schedule.of(new Effects(new SingleCopy(), calls), calls);
+        Schedule schedule = Schedule.of(new Effects(calls), calls);
         boolean found = Widening.run(schedule, Budget.DEFAULT).illegal();
         boolean judged = operations.size() > EXPLAINED
                 || new Linearizable().check(new Dossier(history, NO_TRACE)).status()

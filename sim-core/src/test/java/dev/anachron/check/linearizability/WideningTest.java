@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class WideningTest {
     private static final Budget BUDGET = Budget.DEFAULT;
-    private static final List<Value> START = List.of(new SingleCopy().initial());
+    private static final List<Value> START = List.of(Value.NIL);
 
     /** A call, and when it took effect. */
     private record Made(Call call, long effectNanos) {}
@@ -66,7 +66,7 @@ class WideningTest {
     }
 
     private static Schedule schedule(List<Call> calls) {
-        return Schedule.of(new Effects(new SingleCopy(), calls), calls);
+        return Schedule.of(new Effects(calls), calls);
     }
 
     private static Found all(List<Call> calls) {

@@ -1,8 +1,7 @@
-package dev.anachron.check.linearizability;
+package dev.anachron.check;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
-import dev.anachron.check.Operations;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,14 +10,16 @@ import org.jspecify.annotations.Nullable;
  * or a lock, with all commands that {@link Command} has. The leases of a lock end by time, which
  * the model does not know, so it only requires that tokens increase.
  */
-public final class SingleCopy implements Model {
-    @Override
-    public Value initial() {
-        return Value.NIL;
-    }
+public final class SingleCopy {
+    private SingleCopy() {}
 
-    @Override
-    public @Nullable Value step(Value state, Command command, @Nullable Value result) {
+    /**
+     * The state after the command. The state before all commands is {@link Value#NIL}.
+     *
+     * @param result what the client was told; null when it was told nothing
+     * @return null when the object in this state could not have answered so
+     */
+    public static @Nullable Value step(Value state, Command command, @Nullable Value result) {
         if (command instanceof Command.Read) {
             return result == null || same(result, state) ? state : null;
         }
