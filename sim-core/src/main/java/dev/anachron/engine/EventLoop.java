@@ -67,6 +67,22 @@ final class EventLoop {
         }
     }
 
+    /** Schedules an action that is rare enough to be an object of its own. The text names it in messages to people. */
+    void at(long atNanos, String text, Runnable action) {
+        Event event = new Event() {
+            @Override
+            void happen(@Nullable Object what, long word) {
+                action.run();
+            }
+
+            @Override
+            String text(@Nullable Object what, long word) {
+                return text;
+            }
+        };
+        at(atNanos, event, null, 0);
+    }
+
     /** Ends the run after the present event. */
     void stop() {
         stopped = true;

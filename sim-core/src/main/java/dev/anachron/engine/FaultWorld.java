@@ -16,7 +16,6 @@ import dev.anachron.trace.FaultType;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -43,44 +42,6 @@ final class FaultWorld implements World {
     private FaultType type = FaultType.OTHER;
     private long struckAtNanos;
     private long endedAtNanos = SimTime.NEVER;
-
-    /** The event at which the fault strikes. */
-    final Event strike = new Event() {
-        @Override
-        void happen(@Nullable Object what, long word) {
-            strike((Fault) Objects.requireNonNull(what));
-        }
-
-        @Override
-        String text(@Nullable Object what, long word) {
-            return "fault " + word + " strikes";
-        }
-    };
-
-    /** The event at which the fault ends. */
-    final Event end = new Event() {
-        @Override
-        void happen(@Nullable Object what, long word) {
-            heal();
-        }
-
-        @Override
-        String text(@Nullable Object what, long word) {
-            return "fault " + word + " ends";
-        }
-    };
-
-    private final Event laterEvent = new Event() {
-        @Override
-        void happen(@Nullable Object what, long word) {
-            ((Runnable) Objects.requireNonNull(what)).run();
-        }
-
-        @Override
-        String text(@Nullable Object what, long word) {
-            return "what fault " + word + " does later";
-        }
-    };
 
     /** The links to which its rules have applied. */
     private final SortedSet<Run.Gripped> grips = new TreeSet<>();
@@ -188,7 +149,10 @@ final class FaultWorld implements World {
     /** Runs an action after this time, even if the fault has ended by then. */
     void later(long nanos, Runnable action) {
         EventLoop loop = kernel.loop();
-        loop.at(SimTime.plus(loop.nowNanos(), nanos), laterEvent, action, index);
+        loop.at(
+                SimTime.plus(loop.nowNanos(), nanos),
+                "what fault " + index + " does later",
+                action);
     }
 
     void hold(LinkRule rule, Flight flight) {

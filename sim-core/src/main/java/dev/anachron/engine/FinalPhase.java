@@ -9,42 +9,18 @@ import dev.anachron.client.Client;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.TraceEvent;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Heals all faults, and after the wait lets clients read each changed object at each node. */
 final class FinalPhase {
     private final Kernel kernel;
     private final HistoryRecorder history;
     private final Setup setup;
-
-    private final Event heal = new Event() {
-        @Override
-        void happen(@Nullable Object what, long word) {
-            kernel.heal();
-        }
-
-        @Override
-        String text(@Nullable Object what, long word) {
-            return "all faults end";
-        }
-    };
-
-    private final Event read = new Event() {
-        @Override
-        void happen(@Nullable Object what, long word) {
-            readEverywhere();
-        }
-
-        @Override
-        String text(@Nullable Object what, long word) {
-            return "the final reads begin";
-        }
-    };
 
     FinalPhase(Kernel kernel, HistoryRecorder history) {
         this.kernel = kernel;
@@ -53,8 +29,9 @@ final class FinalPhase {
     }
 
     void plan() {
-        kernel.loop().at(setup.finalReads().healNanos(), heal, null, 0);
-        kernel.loop().at(setup.finalReads().atNanos(), read, null, 0);
+        kernel.loop().at(setup.finalReads().healNanos(), "all faults end", kernel::heal);
+        kernel.loop()
+                .at(setup.finalReads().atNanos(), "the final reads begin", this::readEverywhere);
     }
 
     private void readEverywhere() {

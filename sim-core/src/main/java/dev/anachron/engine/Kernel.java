@@ -113,7 +113,7 @@ final class Kernel implements FaultCounters {
 
     /** Changes all random draws from this instant on, before any other event of the instant. */
     void turn(Simulation.Turn turn) {
-        loop.at(turn.atNanos(), turning, turn, 0);
+        loop.at(turn.atNanos(), "chance takes another course", () -> random.turn(turn.seed()));
     }
 
     /** Shows the events to an observer, which may end the run. */
@@ -121,20 +121,6 @@ final class Kernel implements FaultCounters {
         observer = other;
         recorder.add(other);
     }
-
-    private final Event turning = new Event() {
-        @Override
-        void happen(@Nullable Object what, long word) {
-            if (what instanceof Simulation.Turn turn) {
-                random.turn(turn.seed());
-            }
-        }
-
-        @Override
-        String text(@Nullable Object what, long word) {
-            return "chance takes another course";
-        }
-    };
 
     /**
      * Simulates the run.
@@ -315,12 +301,16 @@ final class Kernel implements FaultCounters {
             triggers().plan(planned, world);
             return;
         }
-        loop.at(planned.atNanos(), world.strike, planned.fault(), index);
+        loop.at(
+                planned.atNanos(),
+                "fault " + index + " strikes",
+                () -> world.strike(planned.fault()));
         boolean recurs = planned.everyNanos() != SimTime.NEVER;
-        Event end = recurs ? new Recurrence(this, planned, world).end : world.end;
+        Runnable heal = recurs ? new Recurrence(this, planned, world)::heal : world::heal;
         if (planned.forNanos() != SimTime.NEVER) {
             long endNanos = SimTime.plus(planned.atNanos(), planned.forNanos());
-            loop.at(endNanos, end, planned.fault(), index);
+            String which = recurs ? "a fault that struck again and again" : "fault " + index;
+            loop.at(endNanos, which + " ends", heal);
         }
     }
 

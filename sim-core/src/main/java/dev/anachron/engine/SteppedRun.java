@@ -14,27 +14,15 @@ import dev.anachron.spi.Message;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceStore;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A run whose caller advances its time and adds events from outside. With it, the clients, links and faults of a scenario can
  * act on real servers.
  */
 public final class SteppedRun {
-    private static final Event ACTION = new Event() {
-        @Override
-        void happen(@Nullable Object what, long word) {
-            ((Runnable) Objects.requireNonNull(what)).run();
-        }
-
-        @Override
-        String text(@Nullable Object what, long word) {
-            return "an event from outside";
-        }
-    };
 
     private final Kernel kernel;
     private final TraceStore store;
@@ -66,7 +54,7 @@ public final class SteppedRun {
 
     /** Schedules an action; for now if its instant is past. */
     public void at(long atNanos, Runnable action) {
-        kernel.loop().at(Math.max(atNanos, nowNanos()), ACTION, action, 0);
+        kernel.loop().at(Math.max(atNanos, nowNanos()), "an event from outside", action);
     }
 
     /** Gives a node a message without a network. It is lost if the node is down. */
