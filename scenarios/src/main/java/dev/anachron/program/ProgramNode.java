@@ -15,6 +15,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
 import dev.anachron.trace.LogLine;
 import dev.anachron.trace.TraceEvent;
@@ -342,6 +343,8 @@ final class ProgramNode implements Node {
                 new NodeState.Fields()
                         .put("received", handled)
                         .put("sent", written)
-                        .list());
+                        .list(),
+                List.of(),
+                RoleKind.OTHER);
     }
 }

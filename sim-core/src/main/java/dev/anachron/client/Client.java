@@ -18,6 +18,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Routed;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Timer;
@@ -557,6 +558,11 @@ public final class Client implements Node {
     @Override
     public NodeState state() {
         return new NodeState(
-                "client", 0, false, List.of(), workload == null ? List.of() : workload.leases());
+                "client",
+                0,
+                false,
+                List.of(),
+                workload == null ? List.of() : workload.leases(),
+                RoleKind.OTHER);
     }
 }

@@ -12,6 +12,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Routed;
 import dev.anachron.spi.Timer;
 import java.util.List;
@@ -157,6 +158,6 @@ public final class Router implements Node {
 
     @Override
     public NodeState state() {
-        return new NodeState("router", 0, false, List.of(), List.of());
+        return new NodeState("router", 0, false, List.of(), List.of(), RoleKind.OTHER);
     }
 }

@@ -19,6 +19,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.SessionMessage.Alive;
 import dev.anachron.spi.SessionMessage.Call;
 import dev.anachron.spi.SessionMessage.Called;
@@ -458,6 +459,6 @@ public final class SessionClient implements Node {
 
     @Override
     public NodeState state() {
-        return new NodeState("client", 0, false, List.of(), recipe.leases());
+        return new NodeState("client", 0, false, List.of(), recipe.leases(), RoleKind.OTHER);
     }
 }

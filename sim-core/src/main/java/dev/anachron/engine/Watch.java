@@ -17,14 +17,13 @@ import org.jspecify.annotations.Nullable;
  * wanted, it only remembers which nodes were active, and reads their states later.
  */
 final class Watch {
-    private static final NodeState DOWN = new NodeState("", 0, false, List.of());
+    private static final NodeState DOWN =
+            new NodeState("", 0, false, List.of(), List.of(), RoleKind.OTHER);
 
     private final LongPredicate wanted;
     private final Map<SimProcess, Seen> nodes = new LinkedHashMap<>();
     private final List<States.Change> changes = new ArrayList<>();
     private final List<States.Leased> leases = new ArrayList<>();
-    /** The number of nodes that were active since their states were last read. */
-    private int unseen;
 
     private static final class Seen {
         NodeState state = DOWN;
@@ -45,28 +44,22 @@ final class Watch {
     void changed(long atNanos, SimProcess process) {
         Seen seen = nodes.computeIfAbsent(process, unused -> new Seen());
         seen.atNanos = atNanos;
-        if (!seen.unseen) {
-            seen.unseen = true;
-            unseen++;
-        }
+        seen.unseen = true;
         if (wanted.test(atNanos)) {
             lookAtAll();
         }
     }
 
     private void lookAtAll() {
-        if (unseen > 0) {
-            nodes.forEach((process, seen) -> {
-                if (seen.unseen) {
-                    look(process, seen);
-                }
-            });
-        }
+        nodes.forEach((process, seen) -> {
+            if (seen.unseen) {
+                look(process, seen);
+            }
+        });
     }
 
     private void look(SimProcess process, Seen seen) {
         seen.unseen = false;
-        unseen--;
         NodeState before = seen.state;
         NodeState now = process.isUp() ? process.state() : DOWN;
         seen.state = now;

@@ -40,6 +40,6 @@ public interface Node {
 
     /** The state at this moment, for faults that strike a leader and for reports. */
     default NodeState state() {
-        return new NodeState("node", 0, false, List.of());
+        return new NodeState("node", 0, false, List.of(), List.of(), RoleKind.OTHER);
     }
 }

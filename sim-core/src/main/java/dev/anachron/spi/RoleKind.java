@@ -23,7 +23,7 @@ public enum RoleKind {
         return this == CANDIDATE || this == PRE_CANDIDATE || this == LOOKING || this == PROPOSER;
     }
 
-    /** For a protocol that gives only the word. */
+    /** For the released constructors that take only a word. Results of users' nodes depend on these rules, so they stay as they are. */
     static RoleKind of(String role) {
         return switch (role) {
             case "candidate" -> CANDIDATE;

@@ -107,6 +107,12 @@ final class Gateway implements Node {
     @Override
     public NodeState state() {
         Fact.Role current = role.get();
-        return new NodeState(current.role(), current.epoch(), current.leads(), List.of());
+        return new NodeState(
+                current.role(),
+                current.epoch(),
+                current.leads(),
+                List.of(),
+                List.of(),
+                current.kind());
     }
 }

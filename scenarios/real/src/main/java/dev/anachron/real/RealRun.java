@@ -17,6 +17,7 @@ import dev.anachron.run.real.RealServers.Plan;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceStore;
 import java.io.IOException;
@@ -42,7 +43,8 @@ final class RealRun implements Observer {
     private static final long POLL_MILLIS = 50;
     private static final int WARM_UP_READS = 50;
     private static final long ANSWERS_WITHIN_SECONDS = 5;
-    private static final Fact.Role STARTING = new Fact.Role("starting", 0);
+    private static final Fact.Role STARTING =
+            new Fact.Role("starting", "term", 0, false, RoleKind.OTHER);
 
     private final Plan plan;
     private final RealCluster cluster;

@@ -10,6 +10,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Protocol;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Timer;
 
@@ -90,7 +91,7 @@ public final class BallGame implements Protocol {
 
         @Override
         public NodeState state() {
-            return new NodeState("player", 0, false, List.of());
+            return new NodeState("player", 0, false, List.of(), List.of(), RoleKind.OTHER);
         }
     }
 }

@@ -22,6 +22,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
@@ -295,6 +296,8 @@ final class Cache implements Node {
                 "cache",
                 1,
                 false,
-                new NodeState.Fields().put("entries", entries.size()).list());
+                new NodeState.Fields().put("entries", entries.size()).list(),
+                List.of(),
+                RoleKind.OTHER);
     }
 }

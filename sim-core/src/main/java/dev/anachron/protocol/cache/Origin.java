@@ -19,6 +19,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Store;
 
 import java.util.LinkedHashMap;
@@ -130,6 +131,8 @@ final class Origin implements Node {
                 "origin",
                 1,
                 true,
-                new NodeState.Fields().put("changes", changes).list());
+                new NodeState.Fields().put("changes", changes).list(),
+                List.of(),
+                RoleKind.OTHER);
     }
 }

@@ -13,6 +13,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
@@ -128,6 +129,6 @@ final class ClocksNode implements Node {
     @Override
     public NodeState state() {
         NodeState.Fields fields = new NodeState.Fields().put("time", clock.now().toString());
-        return new NodeState("node", 0, false, fields.list());
+        return new NodeState("node", 0, false, fields.list(), List.of(), RoleKind.OTHER);
     }
 }

@@ -14,6 +14,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Store;
 import dev.anachron.spi.Timer;
@@ -245,6 +246,12 @@ final class General implements Node {
         boolean commands = self.equals(commander);
         NodeState.Fields fields =
                 new NodeState.Fields().put("order", instance).count("waiting", waiting.size());
-        return new NodeState(commands ? "commander" : "lieutenant", 1, commands, fields.list());
+        return new NodeState(
+                commands ? "commander" : "lieutenant",
+                1,
+                commands,
+                fields.list(),
+                List.of(),
+                RoleKind.OTHER);
     }
 }

@@ -19,6 +19,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,7 +78,7 @@ final class Watcher implements Node {
 
     @Override
     public void start(Outbox out) {
-        out.note(new Fact.Role(ROLE, "epoch", epoch));
+        out.note(new Fact.Role(ROLE, "epoch", epoch, false, RoleKind.OTHER));
         long now = context.clock().nowNanos();
         replicas.forEach(node -> reports.put(
                 node, new Seen(new Report(0, false, Version.NONE, 0, List.of(), false), now)));
@@ -199,7 +200,7 @@ final class Watcher implements Node {
         reports.computeIfPresent(
                 chosen, (node, seen) -> new Seen(seen.report(), context.clock().nowNanos()));
         hearPrimary(out);
-        out.note(new Fact.Role(ROLE, "epoch", epoch));
+        out.note(new Fact.Role(ROLE, "epoch", epoch, false, RoleKind.OTHER));
     }
 
     // Choosing a new primary
@@ -311,6 +312,6 @@ final class Watcher implements Node {
 
     @Override
     public NodeState state() {
-        return new NodeState(ROLE, epoch, false, List.of(), List.of());
+        return new NodeState(ROLE, epoch, false, List.of(), List.of(), RoleKind.OTHER);
     }
 }

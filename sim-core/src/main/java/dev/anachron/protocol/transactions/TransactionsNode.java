@@ -25,6 +25,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
 
 import java.util.List;
@@ -178,7 +179,7 @@ final class TransactionsNode implements Node {
                 .locks
                 .waiting()
                 .forEach(lock -> fields.put(lock.owner().text() + " waits", "for " + name(lock)));
-        return new NodeState("database", 0, false, fields.list());
+        return new NodeState("database", 0, false, fields.list(), List.of(), RoleKind.OTHER);
     }
 
     private static String name(Lock lock) {

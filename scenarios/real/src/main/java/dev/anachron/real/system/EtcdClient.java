@@ -2,6 +2,7 @@ package dev.anachron.real.system;
 
 import dev.anachron.real.process.Sockets;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.RoleKind;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KeyValue;
@@ -74,9 +75,10 @@ final class EtcdClient implements ServerClient {
     @Override
     public Fact.Role role() throws IOException, InterruptedException {
         StatusResponse status = status();
-        return new Fact.Role(
-                status.getLeader() == status.getHeader().getMemberId() ? "leader" : "follower",
-                status.getRaftTerm());
+        long term = status.getRaftTerm();
+        return status.getLeader() == status.getHeader().getMemberId()
+                ? new Fact.Role("leader", "term", term, true, RoleKind.LEADER)
+                : new Fact.Role("follower", "term", term, false, RoleKind.REPLICA);
     }
 
     void moveLeaderTo(EtcdClient other) throws IOException, InterruptedException {

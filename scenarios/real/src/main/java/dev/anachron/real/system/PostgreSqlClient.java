@@ -7,6 +7,7 @@ import dev.anachron.real.process.Sockets;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
+import dev.anachron.spi.RoleKind;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -76,10 +77,9 @@ final class PostgreSqlClient implements ServerClient {
 
     @Override
     public Fact.Role role() throws IOException {
-        return new Fact.Role(
-                rows("select 1 where pg_is_in_recovery()").isEmpty() ? "primary" : "standby",
-                "timeline",
-                1);
+        return rows("select 1 where pg_is_in_recovery()").isEmpty()
+                ? new Fact.Role("primary", "timeline", 1, true, RoleKind.LEADER)
+                : new Fact.Role("standby", "timeline", 1, false, RoleKind.OTHER);
     }
 
     @Override

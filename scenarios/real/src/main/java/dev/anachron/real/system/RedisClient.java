@@ -3,6 +3,7 @@ package dev.anachron.real.system;
 import dev.anachron.base.NodeId;
 import dev.anachron.real.process.Sockets;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.RoleKind;
 import java.io.IOException;
 import java.util.Deque;
 import java.util.List;
@@ -56,7 +57,9 @@ final class RedisClient implements ServerClient {
         boolean leads = role.equals("master");
         long known = epoch;
         epoch = !leads ? 0 : known == 0 ? promotions.incrementAndGet() : known;
-        return new Fact.Role(leads || sentinel ? role : "replica", "epoch", epoch, leads);
+        return leads || sentinel
+                ? new Fact.Role(role, "epoch", epoch, leads, RoleKind.OTHER)
+                : new Fact.Role("replica", "epoch", epoch, false, RoleKind.REPLICA);
     }
 
     private void requireMaster() throws IOException {
