@@ -8,7 +8,9 @@ public interface Measure {
     String summary();
 
     /** The unit as scenarios write it, for example {@code ms}; empty for a plain number. */
-    String unit();
+    default String unit() {
+        return "";
+    }
 
     /** The greatest possible number, in its unit. */
     default double most() {

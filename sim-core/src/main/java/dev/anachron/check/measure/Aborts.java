@@ -21,11 +21,6 @@ public final class Aborts implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         if (run.clientsOnly() && IsolationChecker.judges(run.history())) {
             return (double) run.history().count(Outcome.FAIL);

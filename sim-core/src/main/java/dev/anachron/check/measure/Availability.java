@@ -23,11 +23,6 @@ public final class Availability implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double most() {
         return 1;
     }

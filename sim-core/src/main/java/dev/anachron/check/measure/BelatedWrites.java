@@ -31,11 +31,6 @@ public final class BelatedWrites implements Measure {
                 + " a later read did.";
     }
 
-    @Override
-    public String unit() {
-        return "";
-    }
-
     /** Goes back through time, so that each read is looked at once. */
     @Override
     public double measure(Dossier run) {

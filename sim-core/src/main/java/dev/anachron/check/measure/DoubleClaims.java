@@ -28,11 +28,6 @@ public final class DoubleClaims implements CountedErrors {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         Map<String, List<Claim>> claims = claims(run);
         return claims.isEmpty()

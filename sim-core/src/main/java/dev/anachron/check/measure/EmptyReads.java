@@ -32,11 +32,6 @@ public final class EmptyReads implements CountedErrors {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         List<Operation> reads = reads(run);
         return reads.isEmpty() ? Double.NaN : empty(reads).size();

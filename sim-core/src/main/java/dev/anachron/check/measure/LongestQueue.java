@@ -16,11 +16,6 @@ public final class LongestQueue implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         return run.trace().events().longestQueue();
     }

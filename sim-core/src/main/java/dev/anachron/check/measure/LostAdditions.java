@@ -17,11 +17,6 @@ public final class LostAdditions implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         return Counted.of(run, count -> Math.max(0, count.acknowledged() - count.shown()));
     }

@@ -17,11 +17,6 @@ public final class LostItems implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         return LastReads.count(run, LastReads.Seen::lacksItem);
     }

@@ -18,11 +18,6 @@ public final class LostUpdates implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         return FencedWrites.lost(run.history()).size();
     }

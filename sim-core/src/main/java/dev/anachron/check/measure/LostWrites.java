@@ -18,11 +18,6 @@ public final class LostWrites implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
 
         return Durability.isKnown(run) ? Durability.lost(run).size() : Double.NaN;

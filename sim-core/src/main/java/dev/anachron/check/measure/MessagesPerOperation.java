@@ -17,11 +17,6 @@ public final class MessagesPerOperation implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         long answered = run.history().count(Outcome.OK);
         return answered == 0 ? Double.NaN : run.trace().events().sent() / (double) answered;

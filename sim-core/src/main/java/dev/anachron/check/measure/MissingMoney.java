@@ -23,11 +23,6 @@ public final class MissingMoney implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         if (!BankChecker.isBank(run.history())) {
             return Double.NaN;

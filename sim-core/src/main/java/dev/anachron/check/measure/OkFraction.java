@@ -28,11 +28,6 @@ public record OkFraction(boolean ofWorstKind) implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double most() {
         return 1;
     }

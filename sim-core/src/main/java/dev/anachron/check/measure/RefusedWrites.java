@@ -19,11 +19,6 @@ public final class RefusedWrites implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         int refused = 0;
         for (Operation operation : run.history().operations()) {

@@ -25,11 +25,6 @@ public final class ReturnedItems implements CountedErrors {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         return LastReads.count(run, LastReads.Seen::hasItemBack);
     }

@@ -23,11 +23,6 @@ public final class ServerMessages implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         List<Operation> operations = OkFraction.counted(run);
         if (operations.isEmpty()) {

@@ -24,11 +24,6 @@ public final class StaleReads implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         int stale = 0;
         for (ReadStaleness read : Staleness.of(run)) {

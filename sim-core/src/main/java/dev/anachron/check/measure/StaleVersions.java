@@ -18,11 +18,6 @@ public final class StaleVersions implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         int most = 0;
         for (ReadStaleness read : Staleness.of(run)) {

@@ -27,11 +27,6 @@ public final class Versions implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         List<Operation> operations = run.history().operations();
         List<Operation> moved = ProgramOrder.moved(operations);

@@ -17,11 +17,6 @@ public final class WokenAtOnce implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         if (!Wakings.possible(run)) {
             return Double.NaN;
