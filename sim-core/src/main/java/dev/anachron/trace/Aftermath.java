@@ -43,39 +43,9 @@ public record Aftermath(
         exceptions = List.copyOf(exceptions);
     }
 
-    /** Without a storm. */
-    public Aftermath(
-            List<Insight> onDisks,
-            SortedSet<NodeId> liars,
-            @Nullable FinalState finalState,
-            SortedMap<Long, Disturbance> underWay,
-            List<NodeException> exceptions,
-            long localMessages) {
-        this(onDisks, liars, finalState, underWay, exceptions, localMessages, 0, null);
-    }
-
-    /** Without local messages. */
-    public Aftermath(
-            List<Insight> onDisks,
-            SortedSet<NodeId> liars,
-            @Nullable FinalState finalState,
-            SortedMap<Long, Disturbance> underWay,
-            List<NodeException> exceptions) {
-        this(onDisks, liars, finalState, underWay, exceptions, 0);
-    }
-
-    /** Without exceptions. */
-    public Aftermath(
-            List<Insight> onDisks,
-            SortedSet<NodeId> liars,
-            @Nullable FinalState finalState,
-            SortedMap<Long, Disturbance> underWay) {
-        this(onDisks, liars, finalState, underWay, List.of());
-    }
-
-    /** Without a final state. */
+    /** With nothing but disks and traitors. */
     public Aftermath(List<Insight> onDisks, SortedSet<NodeId> liars) {
-        this(onDisks, liars, null, new TreeMap<>());
+        this(onDisks, liars, null, new TreeMap<>(), List.of(), 0, 0, null);
     }
 
     /** The part that concerns these nodes. */

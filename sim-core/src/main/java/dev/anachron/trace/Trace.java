@@ -36,19 +36,9 @@ public record Trace(
 
     private static final Events NOT_KEPT = new NotKept();
 
-    /** A trace whose nodes gave no reasons. */
-    public Trace(
-            Events events, String hash, Shards shards, Visibility visibility, Aftermath aftermath) {
-        this(events, hash, shards, visibility, aftermath, List.of(), List.of());
-    }
-
-    /** A trace without traitors and with all nodes up at the end. */
-    public Trace(Events events, String hash, Shards shards, Visibility visibility) {
-        this(events, hash, shards, visibility, Aftermath.NONE);
-    }
-
+    /** A trace without traitors, reasons and logs, and with all nodes up at the end. */
     public Trace(Events events, String hash, Shards shards) {
-        this(events, hash, shards, Visibility.NONE);
+        this(events, hash, shards, Visibility.NONE, Aftermath.NONE, List.of(), List.of());
     }
 
     public Trace(List<TraceEvent> events, String hash) {

@@ -19,7 +19,7 @@ import dev.anachron.spi.LocalClock;
 import dev.anachron.testing.Chatter;
 import dev.anachron.testing.Reading;
 import dev.anachron.testing.Setups;
-import dev.anachron.trace.BelievedTime;
+import dev.anachron.trace.Clocks;
 import dev.anachron.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,7 @@ class ClockFaultTest {
         Run run = Simulation.run(reading().build(), 1);
         assertThat(readAfter(run, 1500)).isEqualTo("1.5s apply 0@0 mono 1.5s wall 1.5s");
         assertThat(run.trace().of(TraceEvent.ClockChanged.class)).isEmpty();
-        assertThat(BelievedTime.of(run.trace().events()).untrue()).isEmpty();
+        assertThat(clocks(run).changes().keySet()).isEmpty();
     }
 
     @Test
@@ -229,17 +229,17 @@ class ClockFaultTest {
                 new Frozen(),
                 new Drift(0.3))) {
             Run run = run(trouble, SLEW);
-            BelievedTime believed = BelievedTime.of(run.trace().events());
-            assertThat(believed.untrue()).containsExactly(N1);
+            Clocks believed = clocks(run);
+            assertThat(believed.changes().keySet()).containsExactly(N1);
             run.trace().of(TraceEvent.Noted.class).forEach(noted -> {
                 long at = noted.atNanos();
                 assertThat(noted.fact())
                         .isEqualTo(new Fact.Apply(
                                 Version.NONE,
                                 new Phrase("mono "
-                                        + SimTime.span(believed.monotonicNanos(noted.node(), at))
+                                        + SimTime.span(believed.shown(noted.node(), false, at))
                                         + " wall "
-                                        + SimTime.span(believed.wallNanos(noted.node(), at))),
+                                        + SimTime.span(believed.shown(noted.node(), true, at))),
                                 null,
                                 true));
             });
@@ -252,10 +252,10 @@ class ClockFaultTest {
             @ForAll @IntRange(min = 1, max = 900) int slewPercent) {
         long slew = slewPercent * (SimTime.SECOND / 1000);
         Run run = run(new Jump(SimTime.millis(jumpMillis)), new Back(false, slew));
-        BelievedTime believed = BelievedTime.of(run.trace().events());
-        long last = believed.wallNanos(N1, SimTime.seconds(2));
+        Clocks believed = clocks(run);
+        long last = believed.shown(N1, true, SimTime.seconds(2));
         for (long at = 2001; at < 4000; at++) {
-            long shown = believed.wallNanos(N1, SimTime.millis(at));
+            long shown = believed.shown(N1, true, SimTime.millis(at));
             assertThat(shown - last).isBetween(0L, 2 * SimTime.MILLI);
             last = shown;
         }
@@ -302,7 +302,16 @@ class ClockFaultTest {
                 .isEqualTo(new LocalClock.Interval(SimTime.millis(23), SimTime.millis(37)));
         Run run =
                 Simulation.run(reading().uncertainClock("n1", SimTime.millis(7)).build(), 1);
-        assertThat(BelievedTime.of(run.trace().events()).uncertaintyNanos(N1, 1))
+        assertThat(clocks(run).changes().get(N1))
+                .filteredOn(change -> change.atNanos() <= 1)
+                .last()
+                .extracting(TraceEvent.ClockChanged::uncertaintyNanos)
                 .isEqualTo(SimTime.millis(7));
+    }
+
+    private static Clocks clocks(Run run) {
+        Clocks clocks = new Clocks();
+        run.trace().events().forEach(clocks::take);
+        return clocks;
     }
 }
