@@ -14,9 +14,8 @@ import dev.anachron.player.Film.Tenure;
 import dev.anachron.player.Film.Window;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Setup;
-import dev.anachron.spi.Fact;
+import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -106,10 +105,9 @@ public final class FilmRecorder {
     }
 
     private List<Film.Logged> log(List<Window> windows) {
+        RecordingWindows shown = new RecordingWindows(windows);
         return judged.run().trace().log().stream()
-                .filter(line -> windows.stream()
-                        .anyMatch(one -> one.fromNanos() <= line.atNanos()
-                                && line.atNanos() <= one.toNanos()))
+                .filter(line -> shown.contain(line.atNanos()))
                 .map(line -> new Film.Logged(
                         line.atNanos(), place(line.node()), line.level(), line.text()))
                 .toList();
@@ -206,15 +204,13 @@ public final class FilmRecorder {
                 moments.add(new Moment(fault.untilNanos(), "heal", "ends: " + fault.what()));
             }
         });
-        judged.run()
-                .trace()
-                .of(Noted.class)
-                .filter(noted -> Roles.leads(noted.fact()))
-                .forEach(noted -> moments.add(new Moment(
-                        noted.atNanos(),
+        judged.dossier().timeline().rolesAsNoted().stream()
+                .filter(RoleSpan::leads)
+                .forEach(led -> moments.add(new Moment(
+                        led.fromNanos(),
                         "leader",
-                        noted.node() + " is " + Roles.told((Fact.Role) noted.fact()),
-                        noted.node().name())));
+                        led.node() + " is " + Roles.told(led.role()),
+                        led.node().name())));
         moments.sort(Comparator.comparing(Moment::atNanos));
         return List.copyOf(moments);
     }

@@ -1,5 +1,6 @@
 package dev.anachron.player;
 
+import dev.anachron.base.BinarySearch;
 import dev.anachron.player.Film.Moment;
 import dev.anachron.player.Film.Window;
 import dev.anachron.trace.Events;
@@ -65,18 +66,16 @@ final class Windows {
      * Overlapping ranges leave more events for the others.
      */
     private static List<Range> widest(List<Long> places, long most, long size) {
-        long enough = most / places.size();
-        long tooMuch = most + 1;
-        while (tooMuch - enough > 1) {
-            long middle = (enough + tooMuch) / 2;
-            boolean fits = around(places, middle, size).stream()
-                            .mapToLong(range -> range.to - range.from)
-                            .sum()
-                    <= most;
-            enough = fits ? middle : enough;
-            tooMuch = fits ? tooMuch : middle;
-        }
-        return around(places, enough, size);
+        int longest = (int) Math.min(most, Integer.MAX_VALUE - 1);
+        int tooLong = BinarySearch.first(
+                longest / places.size() + 1,
+                longest + 1,
+                length -> events(around(places, length, size)) > most);
+        return around(places, tooLong - 1L, size);
+    }
+
+    private static long events(List<Range> ranges) {
+        return ranges.stream().mapToLong(range -> range.to - range.from).sum();
     }
 
     /**

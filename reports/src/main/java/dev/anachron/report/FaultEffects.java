@@ -2,9 +2,8 @@ package dev.anachron.report;
 
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
-import dev.anachron.spi.Fact;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.RoleSpan;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -50,18 +49,8 @@ public final class FaultEffects {
     /** The time at which each epoch of each shard got its first leader. */
     private static List<Long> elected(Run run) {
         return run.trace().byShard().stream()
-                .flatMap(shard -> elected(shard).values().stream())
+                .flatMap(shard -> new ClusterTimeline(shard).elections().stream())
+                .map(RoleSpan::fromNanos)
                 .toList();
-    }
-
-    /** The times by epoch. */
-    private static SortedMap<Long, Long> elected(Trace shard) {
-        SortedMap<Long, Long> elected = new TreeMap<>();
-        shard.of(Noted.class).forEach(noted -> {
-            if (noted.fact() instanceof Fact.Role role && role.leads()) {
-                elected.putIfAbsent(role.epoch(), noted.atNanos());
-            }
-        });
-        return elected;
     }
 }

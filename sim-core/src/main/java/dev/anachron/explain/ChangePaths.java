@@ -58,10 +58,9 @@ final class ChangePaths {
     void tellMade() {
         Noted made = copies.presence().made();
         List<Noted> leaders = story.timeline().leaderships().stream()
+                .filter(led ->
+                        led.epoch() > 0 && led.epoch() == change.version().epoch())
                 .map(Span::began)
-                .filter(noted -> change.version().epoch() > 0
-                        && ((Fact.Role) noted.fact()).epoch()
-                                == change.version().epoch())
                 .filter(noted -> noted.atNanos() <= untilNanos)
                 .toList();
         if (leaders.stream().map(Noted::node).distinct().count() > 1) {

@@ -4,7 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.explain.Conclusion.Elections.StepDown;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
-import dev.anachron.trace.Span;
+import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Comparator;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 record ElectionSteps(StoryBuilder story, long fromNanos, long toNanos) {
     private static final int AT_MOST = 3;
 
-    private List<Span<Noted>> within(List<Span<Noted>> roles) {
+    private List<RoleSpan> within(List<RoleSpan> roles) {
         return roles.stream()
                 .filter(role -> role.fromNanos() >= fromNanos && role.fromNanos() <= toNanos)
                 .toList();
@@ -34,10 +34,9 @@ record ElectionSteps(StoryBuilder story, long fromNanos, long toNanos) {
     List<Path> tell() {
         StoryBuilder.last(within(story.timeline().leaderships()), AT_MOST)
                 .forEach(role -> story.state(role.began()));
-        Map<NodeId, List<Noted>> candidacies = within(story.timeline().roles()).stream()
-                .map(Span::began)
-                .filter(noted -> role(noted).stands())
-                .collect(Collectors.groupingBy(Noted::node, TreeMap::new, Collectors.toList()));
+        Map<NodeId, List<RoleSpan>> candidacies = within(story.timeline().roles()).stream()
+                .filter(span -> span.role().stands())
+                .collect(Collectors.groupingBy(RoleSpan::node, TreeMap::new, Collectors.toList()));
         candidacies.values().stream()
                 .filter(all -> all.size() > 1)
                 .sorted(Comparator.comparingInt(all -> -all.size()))
@@ -65,9 +64,9 @@ record ElectionSteps(StoryBuilder story, long fromNanos, long toNanos) {
                 .toList();
     }
 
-    private void tellCandidate(List<Noted> candidacies) {
-        Noted last = candidacies.get(candidacies.size() - 1);
-        long sinceNanos = candidacies.get(0).atNanos();
+    private void tellCandidate(List<RoleSpan> candidacies) {
+        RoleSpan last = candidacies.get(candidacies.size() - 1);
+        long sinceNanos = candidacies.get(0).fromNanos();
         SortedSet<NodeId> voters = new TreeSet<>();
         for (Noted noted : story.trace().events().noted(Fact.Voted.class)) {
             if (noted.atNanos() >= sinceNanos
@@ -77,28 +76,26 @@ record ElectionSteps(StoryBuilder story, long fromNanos, long toNanos) {
             }
         }
         // Nodes that look for a leader note their promises, not their votes.
-        boolean notesVotes = role(last).kind() != RoleKind.LOOKING
-                && story.trace().events().noted(Fact.Voted.class).iterator().hasNext();
+        boolean notesVotes = last.role().kind() != RoleKind.LOOKING
+                && story.trace().events().hasNoted(Fact.Voted.class);
         voters.remove(last.node());
         story.add(new Path.Stood(
                 sinceNanos,
-                last.atNanos(),
+                last.fromNanos(),
                 last.node(),
                 candidacies.size(),
-                role(last),
+                last.role(),
                 notesVotes ? List.copyOf(voters) : null));
     }
 
     private Optional<Path> voters(Set<NodeId> candidates, long sinceNanos) {
         List<NodeId> others = story.timeline().roles().stream()
-                .map(role -> role.began().node())
+                .map(RoleSpan::node)
                 .distinct()
                 .filter(node -> !candidates.contains(node))
-                .filter(node -> story.timeline().stops().stream()
-                        .noneMatch(stop -> stop.began().node().equals(node)
-                                && stop.overlapNanos(fromNanos, toNanos) > 0))
+                .filter(node -> story.timeline().stoppedNanos(node, fromNanos, toNanos) == 0)
                 .filter(node -> story.timeline().leaderships().stream()
-                        .noneMatch(led -> led.began().node().equals(node)
+                        .noneMatch(led -> led.node().equals(node)
                                 && led.overlapNanos(fromNanos, toNanos) > 0))
                 .sorted()
                 .toList();
@@ -111,7 +108,7 @@ record ElectionSteps(StoryBuilder story, long fromNanos, long toNanos) {
         Path.Leaderless longest =
                 new Path.Leaderless(fromNanos, fromNanos, story.part.shard().name());
         long sinceNanos = fromNanos;
-        for (Span<Noted> led : story.timeline().leaderships()) {
+        for (RoleSpan led : story.timeline().leaderships()) {
             longest = longer(longest, sinceNanos, Math.min(led.fromNanos(), toNanos));
             sinceNanos = Math.max(sinceNanos, Math.min(led.toNanos(), toNanos));
         }
@@ -125,21 +122,21 @@ record ElectionSteps(StoryBuilder story, long fromNanos, long toNanos) {
     }
 
     Conclusion conclusion() {
-        List<Span<Noted>> leaders = within(story.timeline().leaderships());
+        List<RoleSpan> leaders = within(story.timeline().leaderships());
         SortedMap<Long, NodeId> began = new TreeMap<>();
         story.timeline().roles().stream()
-                .map(Span::began)
-                .filter(noted -> role(noted).stands() || role(noted).leads())
-                .forEach(noted -> began.putIfAbsent(role(noted).epoch(), noted.node()));
+                .filter(span -> span.role().stands() || span.leads())
+                .forEach(span -> began.putIfAbsent(span.epoch(), span.node()));
         Map<StepDown, Long> counts = new LinkedHashMap<>();
-        for (Span<Noted> led : leaders) {
-            if (led.ended() instanceof Noted next && next.atNanos() <= toNanos) {
-                long epoch = role(next).epoch();
-                NodeId by = epoch > role(led.began()).epoch() ? began.get(epoch) : null;
+        for (RoleSpan led : leaders) {
+            if (led.ended() instanceof Noted end
+                    && end.fact() instanceof Fact.Role next
+                    && end.atNanos() <= toNanos) {
+                long epoch = next.epoch();
+                NodeId by = epoch > led.epoch() ? began.get(epoch) : null;
                 boolean elected = leaders.stream()
-                        .anyMatch(other -> other.began().node().equals(by)
-                                && role(other.began()).epoch() == epoch);
-                if (by != null || epoch == role(led.began()).epoch()) {
+                        .anyMatch(other -> other.node().equals(by) && other.epoch() == epoch);
+                if (by != null || epoch == led.epoch()) {
                     counts.merge(new StepDown(by, elected, 0), 1L, Long::sum);
                 }
             }
@@ -155,9 +152,5 @@ record ElectionSteps(StoryBuilder story, long fromNanos, long toNanos) {
                         .sorted(Comparator.comparingLong(one -> -one.count()))
                         .limit(2)
                         .toList());
-    }
-
-    private static Fact.Role role(Noted noted) {
-        return (Fact.Role) noted.fact();
     }
 }

@@ -11,20 +11,11 @@ import java.util.List;
 /** The story of an exception in a node: what the node did last, and the input that it could not handle. */
 final class ExceptionStory {
 
-    private static final int FACTS_AT_MOST = 3;
-
     private ExceptionStory() {}
 
     static List<Claim> of(NodeException thrown, StoryBuilder story) {
         long endNanos = thrown.atNanos();
-        List<Noted> facts = StoryBuilder.last(
-                story.trace()
-                        .of(Noted.class)
-                        .filter(noted ->
-                                noted.node().equals(thrown.node()) && noted.atNanos() <= endNanos)
-                        .toList(),
-                FACTS_AT_MOST);
-        facts.forEach(story::state);
+        List<Noted> facts = story.stateLastFacts(thrown.node(), endNanos);
         story.trace()
                 .of(Input.class)
                 .filter(input ->

@@ -122,15 +122,9 @@ final class Load {
                 : node.slowest.untilNanos() - node.slowest.atNanos();
         if (effect.atNanos() > fromNanos
                 && tookNanos > longestNanos
-                && !wasStopped(id, input.atNanos(), effect.atNanos())) {
+                && timeline.stoppedNanos(id, input.atNanos(), effect.atNanos()) == 0) {
             node.slowest = new Path.SlowWork(input.atNanos(), effect.atNanos(), id, wrote);
         }
-    }
-
-    private boolean wasStopped(NodeId id, long sinceNanos, long untilNanos) {
-        return timeline.stops().stream()
-                .anyMatch(stop -> stop.began().node().equals(id)
-                        && stop.overlapNanos(sinceNanos, untilNanos) > 0);
     }
 
     private void take(Sent sent) {
@@ -149,7 +143,9 @@ final class Load {
         long waitedNanos = delivered.atNanos() - delivered.arrivedNanos();
         if (waitedNanos >= LONG_NANOS
                 && waitedNanos > node.longestWaitNanos
-                && !wasStopped(delivered.to(), delivered.arrivedNanos(), delivered.atNanos())) {
+                && timeline.stoppedNanos(
+                                delivered.to(), delivered.arrivedNanos(), delivered.atNanos())
+                        == 0) {
             node.queueSinceNanos = Math.min(node.queueSinceNanos, delivered.arrivedNanos());
             node.longestWaitNanos = waitedNanos;
         }

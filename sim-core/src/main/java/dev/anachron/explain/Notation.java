@@ -114,11 +114,6 @@ final class Notation {
         return count == 1 ? "once" : count == 2 ? "twice" : Digits.grouped(count) + " times";
     }
 
-    /** {@code 1 request}, {@code 2 requests}. */
-    static String count(long count, String noun) {
-        return Digits.grouped(count) + " " + noun + (count == 1 ? "" : "s");
-    }
-
     static String were(long count) {
         return count == 1 ? " was" : " were";
     }

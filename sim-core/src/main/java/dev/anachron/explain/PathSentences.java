@@ -1,5 +1,6 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -36,7 +37,7 @@ record PathSentences(Notation say) {
                     + ".";
         } else if (path instanceof Path.Unanswered requests) {
             return say.names(requests.by()) + " took up "
-                    + Notation.count(requests.count(), "request") + " of "
+                    + Counts.grouped(requests.count(), "request") + " of "
                     + say.names(requests.to()) + until
                     + (requests.what().isEmpty()
                             ? ", and kept " + (requests.count() == 1 ? "it" : "them") + " waiting."
@@ -64,13 +65,13 @@ record PathSentences(Notation say) {
                     + SimTime.length(queue.longestNanos()) + "."
                     + (queue.outdated() == 0
                             ? ""
-                            : " Of the " + Notation.count(queue.taken(), "request")
+                            : " Of the " + Counts.grouped(queue.taken(), "request")
                                     + " that it took up" + until + ", "
                                     + Digits.grouped(queue.outdated())
                                     + Notation.were(queue.outdated())
                                     + " outdated: the client had asked again by then.");
         } else if (path instanceof Path.More more) {
-            return Notation.count(more.count(), more.type() + " message") + " were sent to "
+            return Counts.grouped(more.count(), more.type() + " message") + " were sent to "
                     + say.name(more.node()) + until + ", and " + Digits.grouped(more.before())
                     + " in the same time before.";
         }

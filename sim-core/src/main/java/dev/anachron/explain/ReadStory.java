@@ -6,10 +6,10 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
@@ -157,7 +157,7 @@ final class ReadStory {
             paths.tellLosses(node -> true);
         } else if (!paths.tellLosses(server::equals)
                 && state.applied().position() < change.version().position()
-                && story.trace().events().noted(Fact.Apply.class).iterator().hasNext()) {
+                && story.trace().events().hasNoted(Fact.Apply.class)) {
             story.add(new Copy.Behind(
                     answeredNanos,
                     change,
@@ -208,23 +208,19 @@ final class ReadStory {
 
     /** Tells that a node still led although another one led a later epoch; returns whether that is so. */
     static boolean tellUnaware(NodeId node, long atNanos, StoryBuilder story) {
-        Span<Noted> own = story.timeline().role(node, atNanos);
+        RoleSpan own = story.timeline().role(node, atNanos);
+        if (own == null || !own.leads()) {
+            return false;
+        }
         Optional<Noted> later = story.timeline().leaderships().stream()
-                .map(Span::began)
-                .filter(noted -> noted.atNanos() <= atNanos
-                        && own != null
-                        && Roles.leads(own.began().fact())
-                        && epoch(noted) > epoch(own.began()))
-                .max(Comparator.comparingLong(ReadStory::epoch));
+                .filter(led -> led.fromNanos() <= atNanos && led.epoch() > own.epoch())
+                .max(Comparator.comparingLong(RoleSpan::epoch))
+                .map(Span::began);
         later.ifPresent(election -> {
             story.state(election);
-            story.add(new Step.Unaware(atNanos, Objects.requireNonNull(own).began(), election));
+            story.add(new Step.Unaware(atNanos, own.began(), election));
         });
         return later.isPresent();
-    }
-
-    private static long epoch(Noted role) {
-        return ((Fact.Role) role.fact()).epoch();
     }
 
     /** An answer that missed nothing may show too much: a request that was executed twice, or siblings. */

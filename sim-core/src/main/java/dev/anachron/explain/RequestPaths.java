@@ -110,15 +110,13 @@ final class RequestPaths {
 
     /** The longest time in which the client sent nothing, if that is most of all. */
     Optional<Path.Silent> silence() {
+        if (client == null || 2 * silentNanos <= toNanos - fromNanos) {
+            return Optional.empty();
+        }
         long untilNanos = silentSinceNanos + silentNanos;
-        long pausedNanos = story.timeline().stops().stream()
-                .filter(stop -> stop.began().node().equals(client))
-                .mapToLong(stop -> stop.overlapNanos(silentSinceNanos, untilNanos))
-                .sum();
-        return client == null || 2 * silentNanos <= toNanos - fromNanos
-                ? Optional.empty()
-                : Optional.of(new Path.Silent(
-                        silentSinceNanos, untilNanos, client, 2 * pausedNanos > silentNanos));
+        long pausedNanos = story.timeline().stoppedNanos(client, silentSinceNanos, untilNanos);
+        return Optional.of(new Path.Silent(
+                silentSinceNanos, untilNanos, client, 2 * pausedNanos > silentNanos));
     }
 
     private void take(TraceEvent event) {

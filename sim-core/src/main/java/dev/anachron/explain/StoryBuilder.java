@@ -3,11 +3,11 @@ package dev.anachron.explain;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
-import dev.anachron.spi.Fact;
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.CausalGraph.Link;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
@@ -41,6 +41,7 @@ final class StoryBuilder {
 
     private static final int CHANGES_AT_MOST = 6;
     private static final int DISTURBED_AT_MOST = 3;
+    private static final int FACTS_AT_MOST = 3;
 
     /** The request, its answer, and one exchange between nodes. */
     private static final int NEAR_CAUSES = 4;
@@ -73,6 +74,16 @@ final class StoryBuilder {
 
     void state(Noted noted) {
         add(new Step.Stated(noted.atNanos(), noted));
+    }
+
+    /** States the last few facts of a node up to a moment, and returns them. */
+    List<Noted> stateLastFacts(NodeId node, long untilNanos) {
+        List<Noted> all = trace().of(Noted.class)
+                .filter(noted -> noted.node().equals(node) && noted.atNanos() <= untilNanos)
+                .toList();
+        List<Noted> facts = last(all, FACTS_AT_MOST);
+        facts.forEach(this::state);
+        return facts;
     }
 
     /** The story will say what was unusual about the messages that led to this event. */
@@ -153,12 +164,14 @@ final class StoryBuilder {
     /** A message names its epoch with the word that the protocol uses in its roles. */
     private Optional<Claim> outdated(Link link) {
         if (link.input() instanceof Delivered message) {
-            Span<Noted> span = timeline().role(message.to(), message.atNanos() - 1);
-            if (span != null && span.began().fact() instanceof Fact.Role role) {
-                long epoch = DescriptionSearch.number(message.message(), role.era())
-                        .orElse(role.epoch());
-                if (epoch < role.epoch()) {
-                    return Optional.of(new Step.Outdated(message.atNanos(), message, role, epoch));
+            RoleSpan own = timeline().role(message.to(), message.atNanos() - 1);
+            if (own != null) {
+                long epoch = DescriptionSearch.number(
+                                message.message(), own.role().era())
+                        .orElse(own.epoch());
+                if (epoch < own.epoch()) {
+                    return Optional.of(
+                            new Step.Outdated(message.atNanos(), message, own.role(), epoch));
                 }
             }
         }

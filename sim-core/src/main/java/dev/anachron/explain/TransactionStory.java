@@ -12,7 +12,6 @@ import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Progress.Stage;
 import dev.anachron.spi.FinalState;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -154,10 +153,8 @@ final class TransactionStory {
                         .filter(step -> progress(step).stage() == Stage.RUNS
                                 && DescriptionSearch.saysKey(progress(step).what(), write.key()))
                         .reduce((one, later) -> later)
-                        .flatMap(step -> story.timeline().stops().stream()
-                                .filter(stop -> stop.began().node().equals(step.node())
-                                        && stop.began().change() == ProcessChanged.Change.CRASHED
-                                        && stop.fromNanos() >= step.atNanos())
+                        .flatMap(step -> story.timeline()
+                                .crashes(step.node(), step.atNanos())
                                 .reduce((one, later) -> later))
                         .ifPresent(stop -> story.add(new Copy.TransactionGone(
                                 Math.min(stop.toNanos(), story.trace().events().endNanos()),

@@ -1,5 +1,6 @@
 package dev.anachron.trace;
 
+import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
@@ -15,10 +16,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterTimeline {
     private final Trace trace;
-    private final SortedMap<NodeId, List<Span<Noted>>> roles = new TreeMap<>();
+    private final SortedMap<NodeId, List<RoleSpan>> roles = new TreeMap<>();
+    private final List<RoleSpan> rolesAsNoted = new ArrayList<>();
     private final SortedMap<NodeId, List<Span<ProcessChanged>>> stops = new TreeMap<>();
     private final SortedMap<Integer, List<Span<FaultChanged>>> faults = new TreeMap<>();
     private final List<Span<Noted>> timesWithLeader = new ArrayList<>();
@@ -56,7 +60,9 @@ public final class ClusterTimeline {
     private void see(Insight event) {
         if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
             end(roles.get(noted.node()), event);
-            begin(roles, noted.node(), noted);
+            RoleSpan span = new RoleSpan(noted, role);
+            roles.computeIfAbsent(noted.node(), unused -> new ArrayList<>()).add(span);
+            rolesAsNoted.add(span);
             if (role.leads()) {
                 beginsToLead(noted);
             } else {
@@ -103,21 +109,32 @@ public final class ClusterTimeline {
         spans.computeIfAbsent(key, unused -> new ArrayList<>()).add(new Span<>(event, null));
     }
 
-    private static <E extends Insight> void end(@Nullable List<Span<E>> spans, Insight event) {
-        if (spans != null && spans.get(spans.size() - 1).ended() == null) {
-            spans.set(spans.size() - 1, new Span<>(spans.get(spans.size() - 1).began(), event));
+    private static void end(@Nullable List<? extends Span<?>> spans, Insight event) {
+        if (spans != null) {
+            spans.get(spans.size() - 1).end(event);
         }
     }
 
-    /** The roles of all nodes, in the order in which they were taken. A role ends with the next one, or with a crash. */
-    public List<Span<Noted>> roles() {
+    /** The roles of all nodes, in the order in which they were taken; within an instant, by node. */
+    public List<RoleSpan> roles() {
         return inOrder(roles.values());
     }
 
+    /** The roles of all nodes, in the order of the trace. */
+    public List<RoleSpan> rolesAsNoted() {
+        return List.copyOf(rolesAsNoted);
+    }
+
     /** The roles that lead. */
-    public List<Span<Noted>> leaderships() {
-        return roles().stream()
-                .filter(role -> ((Fact.Role) role.began().fact()).leads())
+    public List<RoleSpan> leaderships() {
+        return roles().stream().filter(RoleSpan::leads).toList();
+    }
+
+    /** The first leadership of each epoch, in the order of the trace. */
+    public List<RoleSpan> elections() {
+        Set<Long> epochs = new TreeSet<>();
+        return rolesAsNoted.stream()
+                .filter(role -> role.leads() && epochs.add(role.epoch()))
                 .toList();
     }
 
@@ -127,7 +144,7 @@ public final class ClusterTimeline {
     }
 
     /** The role of a node after all events of an instant; null if it has none. */
-    public @Nullable Span<Noted> role(NodeId node, long atNanos) {
+    public @Nullable RoleSpan role(NodeId node, long atNanos) {
         return at(roles.getOrDefault(node, List.of()), atNanos);
     }
 
@@ -139,6 +156,21 @@ public final class ClusterTimeline {
     /** The time in which a node was down or paused after all events of an instant; null if it ran. */
     public @Nullable Span<ProcessChanged> stop(NodeId node, long atNanos) {
         return at(stops.getOrDefault(node, List.of()), atNanos);
+    }
+
+    /** For how long a node or client was down or paused between two moments. */
+    public long stoppedNanos(NodeId node, long sinceNanos, long untilNanos) {
+        return stops.getOrDefault(node, List.of()).stream()
+                .mapToLong(stop -> stop.overlapNanos(sinceNanos, untilNanos))
+                .sum();
+    }
+
+    /** The times in which a node was down, in order, if they began at this moment or later. */
+    public Stream<Span<ProcessChanged>> crashes(NodeId node, long sinceNanos) {
+        List<Span<ProcessChanged>> own = stops.getOrDefault(node, List.of());
+        int first = BinarySearch.firstIndex(own, stop -> stop.fromNanos() >= sinceNanos);
+        return own.subList(first, own.size()).stream()
+                .filter(stop -> stop.began().change() == Change.CRASHED);
     }
 
     /** The times in which all these nodes were down or paused, in order. */
@@ -172,25 +204,16 @@ public final class ClusterTimeline {
         return inOrder(faults.values());
     }
 
-    private static <E extends Insight> List<Span<E>> inOrder(Collection<List<Span<E>>> spans) {
+    private static <S extends Span<?>> List<S> inOrder(Collection<List<S>> spans) {
         return spans.stream()
                 .flatMap(List::stream)
                 .sorted(Comparator.comparingLong(Span::fromNanos))
                 .toList();
     }
 
-    private static <E extends Insight> @Nullable Span<E> at(List<Span<E>> spans, long nanos) {
-        int low = 0;
-        int high = spans.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (spans.get(middle).fromNanos() <= nanos) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low > 0 && spans.get(low - 1).contains(nanos) ? spans.get(low - 1) : null;
+    private static <S extends Span<?>> @Nullable S at(List<S> spans, long nanos) {
+        int last = BinarySearch.firstIndex(spans, span -> span.fromNanos() > nanos) - 1;
+        return last >= 0 && spans.get(last).contains(nanos) ? spans.get(last) : null;
     }
 
     /**

@@ -48,6 +48,10 @@ public interface Events extends Iterable<TraceEvent> {
                 of(Noted.class).filter(noted -> kind.isInstance(noted.fact())).iterator();
     }
 
+    default boolean hasNoted(Class<? extends Fact> kind) {
+        return noted(kind).iterator().hasNext();
+    }
+
     /** The number of messages sent. */
     default long sent() {
         return of(Sent.class).count();

@@ -23,11 +23,8 @@ public final class LeaderEvents {
 
     private final List<TraceEvent> events = new ArrayList<>();
 
-    /** The nodes that have noted a role since they started. */
-    private final Set<NodeId> withRole = new TreeSet<>();
-
-    /** The epoch of each node that leads. */
-    private final Map<NodeId, Long> leading = new LinkedHashMap<>();
+    /** Gets only roles and crashes, so it keeps no logs. */
+    private final LogStates states = new LogStates(false);
 
     /** The leaders that some node has not heard yet. */
     private final Map<NodeId, Announcement> announcing = new LinkedHashMap<>();
@@ -48,23 +45,20 @@ public final class LeaderEvents {
             return;
         }
         NodeId node = noted.node();
-        events.add(noted);
-        withRole.add(node);
+        LogState before = states.of(node);
         if (!role.leads()) {
-            leading.remove(node);
             announcing.remove(node);
-            return;
-        }
-        Long before = leading.put(node, role.epoch());
-        if (leaderHasCrashed && (before == null || role.epoch() > before)) {
+        } else if (leaderHasCrashed && (!before.leads() || role.epoch() > before.term())) {
             announcing.put(node, new Announcement());
         }
+        events.add(noted);
+        states.take(noted);
     }
 
     public void crashed(ProcessChanged crash) {
         events.add(crash);
-        withRole.remove(crash.node());
-        leaderHasCrashed |= leading.remove(crash.node()) != null;
+        leaderHasCrashed |= states.of(crash.node()).leads();
+        states.take(crash);
         announcing.remove(crash.node());
     }
 
@@ -83,7 +77,7 @@ public final class LeaderEvents {
         if (own != null && id >= own.firstId && message.type().equals(own.type)) {
             events.add(new Delivered(atNanos, atNanos, id, from, to, message));
             own.informed.add(to);
-            if (own.informed.containsAll(withRole)) {
+            if (states.withRole().allMatch(own.informed::contains)) {
                 announcing.remove(from);
             }
         }

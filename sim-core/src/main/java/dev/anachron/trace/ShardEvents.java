@@ -3,13 +3,11 @@ package dev.anachron.trace;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
-import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Completed;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Invoked;
-import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Saved;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceEvent.TimerFired;
@@ -71,22 +69,11 @@ record ShardEvents(Events whole, Shards shards, Shard shard) implements Events {
     }
 
     @Override
-    public Iterable<Noted> noted(Class<? extends Fact> kind) {
-        return () -> stream(insights())
-                .filter(insight -> insight instanceof Noted noted && kind.isInstance(noted.fact()))
-                .map(Noted.class::cast)
-                .iterator();
-    }
-
-    @Override
     public <E extends TraceEvent> Stream<E> of(Class<E> kind) {
         return Insight.includes(kind)
-                ? stream(insights()).filter(kind::isInstance).map(kind::cast)
+                ? new IterableCollection<>(insights())
+                        .stream().filter(kind::isInstance).map(kind::cast)
                 : whole.of(kind).filter(this::concerned);
-    }
-
-    private static Stream<Insight> stream(Iterable<Insight> insights) {
-        return new IterableCollection<>(insights).stream();
     }
 
     /** The end of the whole run. */

@@ -6,12 +6,30 @@ import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The time from one event to another.
- *
- * @param ended null if it lasted to the end of the run
- */
-public record Span<E extends Insight>(E began, @Nullable Insight ended) {
+/** The time from one event to another. */
+public class Span<E extends Insight> {
+    private final E began;
+    private @Nullable Insight ended;
+
+    public Span(E began, @Nullable Insight ended) {
+        this.began = began;
+        this.ended = ended;
+    }
+
+    /** Only the first end counts. */
+    void end(Insight event) {
+        ended = ended == null ? event : ended;
+    }
+
+    public E began() {
+        return began;
+    }
+
+    /** Null if it lasted to the end of the run. */
+    public @Nullable Insight ended() {
+        return ended;
+    }
+
     public long fromNanos() {
         return began.atNanos();
     }

@@ -1,5 +1,6 @@
 package dev.anachron.trace;
 
+import dev.anachron.base.BinarySearch;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 
@@ -87,21 +88,8 @@ public final class Visibility {
      * The share of reads that return the write if they begin this long after its acknowledgement.
      */
     public double freshAt(long nanos) {
-        return (double) countUpTo(nanos) / freshFromNanos.length;
-    }
-
-    private int countUpTo(long nanos) {
-        int low = 0;
-        int high = freshFromNanos.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (freshFromNanos[middle] <= nanos) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        int fresh = BinarySearch.first(0, freshFromNanos.length, i -> freshFromNanos[i] > nanos);
+        return (double) fresh / freshFromNanos.length;
     }
 
     /**

@@ -268,4 +268,26 @@ class ClusterTimelineTest {
                                 ? ""
                                 : Long.toString(span.toNanos() / SimTime.MILLI));
     }
+
+    @Test
+    void anEpochIsElectedOnceAndTiesKeepTheOrderOfTheTrace() {
+        ClusterTimeline timeline =
+                timeline("1 n2 leader 1; 1 n1 leader 1; 3 n3 candidate 2; 4 n3 leader 2");
+
+        assertThat(text(timeline.elections())).isEqualTo("n2 1-, n3 4-");
+        assertThat(text(timeline.rolesAsNoted())).isEqualTo("n2 1-, n1 1-, n3 3-4, n3 4-");
+    }
+
+    @Test
+    void aPauseIsAStopButNoCrash() {
+        ClusterTimeline timeline =
+                timeline("1 n1 crashed; 3 n1 restarted; 4 n1 paused; 5 n1 resumed; 7 n1 crashed");
+        NodeId node = new NodeId("n1");
+
+        assertThat(text(timeline.crashes(node, SimTime.millis(1)).toList()))
+                .isEqualTo("n1 1-3, n1 7-");
+        assertThat(text(timeline.crashes(node, SimTime.millis(2)).toList())).isEqualTo("n1 7-");
+        assertThat(timeline.stoppedNanos(node, SimTime.millis(2), SimTime.millis(9)))
+                .isEqualTo(SimTime.millis(4));
+    }
 }

@@ -25,9 +25,10 @@ import dev.anachron.run.ClientJudgement;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
-import dev.anachron.spi.Fact;
 import dev.anachron.spi.Response;
+import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent;
 
 import java.util.ArrayList;
@@ -102,10 +103,10 @@ final class Sampling {
     static List<TraceEvent.Noted> elections(Run run) {
         List<TraceEvent.Noted> elections = new ArrayList<>();
         long epoch = -1;
-        for (TraceEvent.Noted noted : run.trace().events().noted(Fact.Role.class)) {
-            if (noted.fact() instanceof Fact.Role role && role.leads() && role.epoch() > epoch) {
-                epoch = role.epoch();
-                elections.add(noted);
+        for (RoleSpan led : new ClusterTimeline(run.trace()).elections()) {
+            if (led.epoch() > epoch) {
+                epoch = led.epoch();
+                elections.add(led.began());
             }
         }
         return elections;

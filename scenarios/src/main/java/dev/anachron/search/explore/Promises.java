@@ -2,10 +2,7 @@ package dev.anachron.search.explore;
 
 import dev.anachron.check.invariant.Guard;
 import dev.anachron.check.invariant.Guard.Breach;
-import dev.anachron.check.invariant.Roles;
-import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Insight;
-import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -26,16 +23,6 @@ final class Promises {
     /** Whether an event occurred that one of them is about: a node led, or a value was proposed. */
     boolean tested() {
         return tested;
-    }
-
-    /**
-     * Whether the event cannot be part of a violation yet: a node follows, accepts or stands for
-     * election.
-     */
-    private static boolean isIdle(Insight event) {
-        return event instanceof Noted noted
-                && noted.fact() instanceof Fact.Role role
-                && !Roles.leads(role);
     }
 
     Memory nothing() {
@@ -73,7 +60,7 @@ final class Promises {
     private @Nullable Breach show(Guard guard, Notes notes) {
         Breach first = null;
         for (Insight event : notes.events()) {
-            tested |= Guard.concerns(event) && !isIdle(event);
+            tested |= Guard.concerns(event);
             Breach breach = guard.see(event);
             first = first == null ? breach : first;
         }

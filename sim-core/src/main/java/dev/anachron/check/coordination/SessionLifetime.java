@@ -7,6 +7,7 @@ import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.invariant.Roles;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
@@ -83,7 +84,7 @@ public final class SessionLifetime implements Checker {
 
     @Override
     public Verdict check(Dossier run) {
-        if (!run.trace().events().noted(Fact.SessionEnds.class).iterator().hasNext()) {
+        if (!run.trace().events().hasNoted(Fact.SessionEnds.class)) {
             return Verdict.untested(NOTHING);
         }
         Hearing hearing = new Hearing();
@@ -91,10 +92,8 @@ public final class SessionLifetime implements Checker {
         for (TraceEvent event : run.trace().events()) {
             if (event instanceof Delivered delivered) {
                 hearing.take(delivered);
-            } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
-                if (role.leads()) {
-                    hearing.leadsSince.put(noted.node(), noted.atNanos());
-                }
+            } else if (event instanceof Noted noted && Roles.leads(noted.fact())) {
+                hearing.leadsSince.put(noted.node(), noted.atNanos());
             } else if (event instanceof Noted noted
                     && noted.fact() instanceof Fact.SessionEnds ends) {
                 ended++;

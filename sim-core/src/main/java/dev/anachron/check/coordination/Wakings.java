@@ -30,7 +30,7 @@ public final class Wakings {
 
     /** Whether the run has clients of a coordination service. */
     public static boolean possible(Dossier run) {
-        return run.trace().events().noted(Fact.Informed.class).iterator().hasNext();
+        return run.trace().events().hasNoted(Fact.Informed.class);
     }
 
     private record Change(String path, boolean children, Version at) {}

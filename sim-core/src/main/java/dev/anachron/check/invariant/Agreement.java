@@ -2,6 +2,7 @@ package dev.anachron.check.invariant;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;
@@ -59,8 +60,8 @@ public final class Agreement extends Invariant {
                                 + SimTime.moment(noted.atNanos()) + ", but " + other.node()
                                 + " had decided \"" + its.value().text() + "\" at "
                                 + SimTime.moment(other.atNanos()) + ".",
-                        evidence(other),
-                        evidence(noted));
+                        Evidence.of(other),
+                        Evidence.of(noted));
             }
         }
         ofInstance.add(noted);

@@ -2,6 +2,7 @@ package dev.anachron.check.invariant;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
@@ -56,7 +57,7 @@ public final class ElectionSafety extends Invariant {
                         + SimTime.moment(noted.atNanos()) + ", but " + first.node() + " had become "
                         + role.role() + " in that " + role.era() + " at "
                         + SimTime.moment(first.atNanos()) + ".",
-                evidence(first),
-                evidence(noted));
+                Evidence.of(first),
+                Evidence.of(noted));
     }
 }

@@ -1,42 +1,40 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.invariant.Invariant.Watch;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ByFact;
+import dev.anachron.trace.LogState;
+import dev.anachron.trace.LogStates;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks all safety properties of a replicated log at once, event by event, for programs that run a
- * simulation step by step.
+ * Checks all safety properties of a replicated log at once, event by event, during a run
+ * or after it.
  */
 public final class Guard {
     /** The names of the properties. */
     public static final List<String> PROMISES =
             Invariants.TOGETHER.stream().map(Invariant::name).toList();
 
-    private final Map<Invariant, Watch> watches = new LinkedHashMap<>();
-    private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
+    private final List<Property> properties;
+    private final LogStates states;
 
     /** A property that was broken, with the verdict. */
     public record Breach(String promise, Verdict verdict) {}
 
-    /** Follows from the watches, so it is no part of the state that a search compares. */
-    private final transient ByFact<List<Map.Entry<Invariant, Watch>>> watching = new ByFact<>();
+    /** Follows from the properties, so it is no part of the state that a search compares. */
+    private final transient ByFact<Property[]> watching = new ByFact<>();
 
-    private final transient Set<String> tested = new LinkedHashSet<>();
+    private final transient Function<Fact, Property[]> findWatchers = this::watchers;
 
     /** A guard of all properties. */
     public Guard() {
@@ -45,9 +43,16 @@ public final class Guard {
 
     /** A guard of those properties that are among these promises. */
     public Guard(Collection<String> promises) {
-        Invariants.TOGETHER.stream()
-                .filter(one -> promises.contains(one.name()))
-                .forEach(one -> watches.put(one, one.watch()));
+        this(
+                Invariants.TOGETHER.stream()
+                        .filter(one -> promises.contains(one.name()))
+                        .toList(),
+                new LogStates(true));
+    }
+
+    Guard(List<Invariant> invariants, LogStates states) {
+        this.properties = invariants.stream().map(Property::new).toList();
+        this.states = states;
     }
 
     /** Whether the event matters to any of the properties. */
@@ -58,46 +63,75 @@ public final class Guard {
                         .anyMatch(one -> one.concerns(noted.fact()));
     }
 
-    /** Checks the next event. Returns the first property that it breaks, or null. */
+    /** Checks the next event. Returns the first property that it breaks, or null. A broken one is not checked again. */
     public @Nullable Breach see(Insight event) {
-        if (event instanceof Noted noted) {
-            Replica replica = replica(noted.node());
-            Breach breach = see(noted, replica);
-            replica.take(noted);
-            return breach;
-        }
-        if (event instanceof ProcessChanged changed) {
-            replica(changed.node()).take(changed);
-        }
-        return null;
-    }
-
-    private @Nullable Breach see(Noted noted, Replica replica) {
         Breach first = null;
-        for (Map.Entry<Invariant, Watch> watch : watching.of(noted.fact(), this::watchers)) {
-            if (tested.size() < watches.size() && watch.getKey().concerns(noted.fact())) {
-                tested.add(watch.getKey().name());
-            }
-            Verdict verdict = watch.getValue().see(noted, replica);
-            if (verdict != null && first == null) {
-                first = new Breach(watch.getKey().name(), verdict);
+        if (event instanceof Noted noted) {
+            LogState before = states.of(noted.node());
+            for (Property property : watching.of(noted.fact(), findWatchers)) {
+                if (property.broken == null
+                        && property.isBrokenBy(noted, before)
+                        && first == null) {
+                    first = new Breach(property.invariant.name(), property.verdict());
+                }
             }
         }
+        states.take(event);
         return first;
     }
 
-    private List<Map.Entry<Invariant, Watch>> watchers(Fact fact) {
-        return watches.entrySet().stream()
-                .filter(watch -> watch.getKey().watched().contains(fact.getClass()))
-                .toList();
+    private Property[] watchers(Fact fact) {
+        List<Property> watchers = new ArrayList<>(properties);
+        watchers.removeIf(one -> !one.invariant.watched().contains(fact.getClass()));
+        return watchers.toArray(new Property[0]);
     }
 
     /** Whether it has seen a fact that could have broken this property. */
     public boolean hasTested(String promise) {
-        return tested.contains(promise);
+        return properties.stream()
+                .anyMatch(one -> one.facts > 0 && one.invariant.name().equals(promise));
     }
 
-    private Replica replica(NodeId node) {
-        return replicas.computeIfAbsent(node, unused -> new Replica());
+    boolean areAllBroken() {
+        return properties.stream().allMatch(one -> one.broken != null);
+    }
+
+    /** The verdicts so far, by the names of the properties. */
+    Map<String, Verdict> verdicts() {
+        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        properties.forEach(one -> verdicts.put(one.invariant.name(), one.verdict()));
+        return verdicts;
+    }
+
+    /** A property and its state, until it is broken. */
+    private static final class Property {
+        private final Invariant invariant;
+        private final Watch watch;
+        private @Nullable Verdict broken;
+
+        /** Decides no later breach, so a search does not compare it. */
+        private transient long facts;
+
+        Property(Invariant invariant) {
+            this.invariant = invariant;
+            this.watch = invariant.watch();
+        }
+
+        boolean isBrokenBy(Noted noted, LogState before) {
+            if (invariant.concerns(noted.fact())) {
+                facts++;
+            }
+            broken = watch.see(noted, before);
+            return broken != null;
+        }
+
+        Verdict verdict() {
+            if (broken != null) {
+                return broken;
+            }
+            return facts == 0
+                    ? Verdict.untested("Nothing to judge: " + invariant.nothingToSee() + ".")
+                    : Verdict.valid("Held at every event; " + facts + " facts concerned it.");
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.check.invariant;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class Integrity extends Invariant {
                 noted.node() + " decided " + Agreement.told(chosen) + " at "
                         + SimTime.moment(noted.atNanos()) + ", after it had decided \""
                         + before.value().text() + "\" at " + SimTime.moment(first.atNanos()) + ".",
-                evidence(first),
-                evidence(noted));
+                Evidence.of(first),
+                Evidence.of(noted));
     }
 }

@@ -5,6 +5,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ abstract class Invariant implements Checker {
          * @return the breach; null if there is none
          */
         @Nullable
-        Verdict see(Noted noted, Replica replica);
+        Verdict see(Noted noted, LogState replica);
     }
 
     /** A new watch for a run. */
@@ -56,9 +57,5 @@ abstract class Invariant implements Checker {
     /** The verdict on a broken property. The evidence ends with the fact that broke it. */
     static Verdict broken(String reason, Evidence... evidence) {
         return Verdict.invalid(reason, List.of(evidence));
-    }
-
-    static Evidence evidence(Noted noted) {
-        return Evidence.of(noted);
     }
 }

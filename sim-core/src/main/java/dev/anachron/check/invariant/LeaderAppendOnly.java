@@ -2,7 +2,9 @@ package dev.anachron.check.invariant;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +36,9 @@ public final class LeaderAppendOnly extends Invariant {
         return LeaderAppendOnly::see;
     }
 
-    private static @Nullable Verdict see(Noted noted, Replica replica) {
-        if (!replica.leads()) {
+    private static @Nullable Verdict see(Noted noted, LogState replica) {
+        Fact.Role role = replica.role();
+        if (role == null || !role.leads()) {
             return null;
         }
         String deed = null;
@@ -48,8 +51,8 @@ public final class LeaderAppendOnly extends Invariant {
         return deed == null
                 ? null
                 : broken(
-                        noted.node() + ", " + replica.reign() + ", " + deed + " at "
-                                + SimTime.moment(noted.atNanos()) + ".",
-                        evidence(noted));
+                        noted.node() + ", " + role.role() + " of " + Roles.reign(role) + ", " + deed
+                                + " at " + SimTime.moment(noted.atNanos()) + ".",
+                        Evidence.of(noted));
     }
 }

@@ -7,6 +7,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ByPosition;
+import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -82,10 +83,14 @@ public final class LeaderCompleteness extends Invariant {
         private final List<Elected> elected = new ArrayList<>();
 
         @Override
-        public @Nullable Verdict see(Noted noted, Replica replica) {
+        public @Nullable Verdict see(Noted noted, LogState replica) {
             if (noted.fact() instanceof Fact.Role role && role.leads()) {
                 return elect(new Elected(
-                        noted.node(), role, noted.atNanos(), replica.base(), replica.snapshot()));
+                        noted.node(),
+                        role,
+                        noted.atNanos(),
+                        replica.base(),
+                        replica.log().copy()));
             }
             return noted.fact() instanceof Fact.Commit commit
                     ? commit(noted, commit.index(), replica)
@@ -102,7 +107,7 @@ public final class LeaderCompleteness extends Invariant {
             return null;
         }
 
-        private @Nullable Verdict commit(Noted noted, long upTo, Replica replica) {
+        private @Nullable Verdict commit(Noted noted, long upTo, LogState replica) {
             for (long index = replica.committed() + 1; index <= upTo; index++) {
                 Fact.Append entry = replica.entry(index);
                 if (entry == null || !learn(index, entry)) {
@@ -146,7 +151,7 @@ public final class LeaderCompleteness extends Invariant {
                                     entry.node(),
                                     new Fact.Commit(entry.entry().entry().position())),
                             entry.entry().entry()),
-                    evidence(new Noted(leader.atNanos(), leader.node(), leader.role())));
+                    Evidence.of(new Noted(leader.atNanos(), leader.node(), leader.role())));
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ByPosition;
+import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One node's copy of a replicated log: its entries, and the state that they produced. */
 final class LogCopy {
-    /** An entry, whether the node appended it or accepted it. */
-    record Entry(Version version, Described content) {}
-
     /** The entries that produced a state, the latest first. Snapshots share their common part. */
     record Executed(Fact.Apply apply, @Nullable Executed before) {}
 
@@ -27,9 +25,8 @@ final class LogCopy {
     /** The snapshots that this node took or received. */
     private final Map<Version, Executed> own = new LinkedHashMap<>();
 
-    private ByPosition<Entry> log = new ByPosition<>();
-    /** While the node is down, the entries that its disk may still hold. */
-    private ByPosition<Entry> disk = new ByPosition<>();
+    /** Gets no snapshots, since the entries that one includes still show which changes the node has. */
+    private final LogState noted = new LogState(true);
 
     private @Nullable Executed state;
     /** While a node without a log is down, the state that its disk may still hold. */
@@ -47,9 +44,6 @@ final class LogCopy {
      */
     private boolean recovered;
 
-    /** The epoch that it leads; 0 when it does not lead. */
-    private long leads;
-
     /** The entries that produced its final state, for the search for single changes. */
     private record Found(Set<Described> contents, ByPosition<Version> at) {}
 
@@ -63,15 +57,11 @@ final class LogCopy {
     void take(Change change) {
         if (change == Change.CRASHED) {
             up = false;
-            leads = 0;
+            noted.loseMemory(recovered);
             savedState = recovered ? state : savedState;
             state = null;
             applied = Version.NONE;
             restored = 0;
-            if (recovered) {
-                disk = log;
-                log = new ByPosition<>();
-            }
             recovered = false;
         } else if (change == Change.RESTARTED) {
             up = true;
@@ -81,30 +71,21 @@ final class LogCopy {
     void take(Fact fact) {
         recovered = true;
         spoke |= fact instanceof Fact.Append || fact instanceof Fact.Apply;
-        if (fact instanceof Fact.Append append) {
-            log.put(append.entry().position(), new Entry(append.entry(), append.content()));
-        } else if (fact instanceof Fact.Accepted accepted) {
-            log.put(
-                    accepted.proposal().position(),
-                    new Entry(accepted.proposal(), accepted.value()));
-        } else if (fact instanceof Fact.Apply apply) {
+        if (fact instanceof Fact.Snapshot snapshot) {
+            take(snapshot);
+            return;
+        }
+        noted.take(fact);
+        if (fact instanceof Fact.Apply apply) {
             applied = apply.entry();
             if (apply.effective() && apply.command() != null && !apply.command().readsOnly()) {
                 state = new Executed(apply, state);
             }
-        } else if (fact instanceof Fact.Truncate truncate) {
-            log.removeFrom(truncate.fromIndex());
-        } else if (fact instanceof Fact.Role role) {
-            leads = Roles.leads(role) ? role.epoch() : 0;
         } else if (fact instanceof Fact.Recover recover) {
-            log = disk;
-            disk = new ByPosition<>();
-            log.removeFrom(recover.lastIndex() + 1);
-            if (log.last() == 0) {
+            noted.disk().removeFrom(1); // its entries are in the log again
+            if (noted.log().isEmpty()) {
                 recoverState(recover.lastIndex());
             }
-        } else if (fact instanceof Fact.Snapshot snapshot) {
-            take(snapshot);
         }
     }
 
@@ -128,9 +109,9 @@ final class LogCopy {
             state = (fromDisk ? own : snapshots).get(last);
             own.put(last, state);
             restored = last.position();
-            Entry there = log.get(last.position());
-            if (there == null || !there.version().equals(last)) {
-                log.removeUpTo(last.position()); // another branch
+            Fact.Append there = noted.log().get(last.position());
+            if (there == null || !there.entry().equals(last)) {
+                noted.log().removeUpTo(last.position()); // another branch
             }
         } else {
             state = upTo(last); // it went back to an earlier state of its own
@@ -146,15 +127,15 @@ final class LogCopy {
         return earlier;
     }
 
-    private ByPosition<Entry> log() {
-        return up ? log : disk;
+    private ByPosition<Fact.Append> log() {
+        return up ? noted.log() : noted.disk();
     }
 
     /** The epoch of its last entry, or the one that it leads. */
     long epoch() {
-        Entry last = log().get(log().last());
-        long entry = last == null ? 0 : last.version().epoch();
-        return Math.max(leads, Math.max(entry, applied.epoch()));
+        Fact.Append last = log().get(log().last());
+        long entry = last == null ? 0 : last.entry().epoch();
+        return Math.max(leads(), Math.max(entry, applied.epoch()));
     }
 
     long length() {
@@ -168,18 +149,18 @@ final class LogCopy {
 
     /** The epoch that it leads; 0 if it does not lead. */
     long leads() {
-        return leads;
+        return noted.leads() ? noted.term() : 0;
     }
 
     /** Whether its log has the change, or its state if the log no longer has this entry. */
-    boolean has(Entry change) {
+    boolean has(Fact.Append change) {
         Described there = contentAt(change);
         return there == null ? hasExecuted(change) : there.equals(change.content());
     }
 
     /** Whether it has another entry in place of this one. */
-    boolean hasAnother(Entry change) {
-        return applied.position() >= change.version().position() && !hasExecuted(change);
+    boolean hasAnother(Fact.Append change) {
+        return applied.position() >= change.entry().position() && !hasExecuted(change);
     }
 
     /**
@@ -187,24 +168,24 @@ final class LogCopy {
      * same number, it will not notice the difference. A snapshot does not show the number of an
      * entry that changed nothing, such as a no-op, but this is not the number of a change.
      */
-    boolean givesUp(Entry change, LogCopy leading) {
-        long position = change.version().position();
+    boolean givesUp(Fact.Append change, LogCopy leading) {
+        long position = change.entry().position();
         Version mine = at(position);
         Version other = leading.at(position);
         return (mine != null && other != null)
                 ? !mine.equals(other)
                 : (leading.length() < position || (mine != null && leading.restored >= position))
-                        && leading.epoch() > change.version().epoch();
+                        && leading.epoch() > change.entry().epoch();
     }
 
     /** The entry that it has at a position, in its log or else in its state. */
     private @Nullable Version at(long position) {
-        Entry there = log().get(position);
-        return there != null ? there.version() : executed().at().get(position);
+        Fact.Append there = log().get(position);
+        return there != null ? there.entry() : executed().at().get(position);
     }
 
-    private @Nullable Described contentAt(Entry change) {
-        Entry there = log().get(change.version().position());
+    private @Nullable Described contentAt(Fact.Append change) {
+        Fact.Append there = log().get(change.entry().position());
         return there == null ? null : there.content();
     }
 
@@ -212,12 +193,12 @@ final class LogCopy {
      * The ballot in which it accepted this content for the entry's position; -1 if it has another
      * content there.
      */
-    long accepted(Entry change) {
-        Entry there = log().get(change.version().position());
-        return there == null ? -1 : there.version().epoch();
+    long accepted(Fact.Append change) {
+        Fact.Append there = log().get(change.entry().position());
+        return there == null ? -1 : there.entry().epoch();
     }
 
-    boolean hasExecuted(Entry change) {
+    boolean hasExecuted(Fact.Append change) {
         return executed().contents().contains(change.content());
     }
 

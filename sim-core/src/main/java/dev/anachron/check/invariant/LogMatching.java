@@ -4,8 +4,10 @@ import dev.anachron.base.Described;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.order.ByVersion;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,7 @@ public final class LogMatching extends Invariant {
     }
 
     private static @Nullable Verdict see(
-            Noted noted, Fact.Append append, Replica replica, ByVersion<Seen> all) {
+            Noted noted, Fact.Append append, LogState replica, ByVersion<Seen> all) {
         long index = append.entry().position();
         Fact.Append entry = replica.entry(index - 1);
         Version before = entry == null ? replica.base() : entry.entry();
@@ -56,7 +58,7 @@ public final class LogMatching extends Invariant {
                     noted.node() + " appended " + append.entry() + " at "
                             + SimTime.moment(noted.atNanos()) + " although its log ended at "
                             + replica.lastIndex() + ".",
-                    evidence(noted));
+                    Evidence.of(noted));
         }
         long termBefore = before.epoch();
         Seen first = all.get(append.entry());
@@ -85,7 +87,7 @@ public final class LogMatching extends Invariant {
                 "In the log of " + noted.node() + " (at " + SimTime.moment(noted.atNanos()) + ") "
                         + here + ", in that of " + first.noted().node() + " (at "
                         + SimTime.moment(first.noted().atNanos()) + ") " + there + ".",
-                evidence(first.noted()),
-                evidence(noted));
+                Evidence.of(first.noted()),
+                Evidence.of(noted));
     }
 }

@@ -3,7 +3,6 @@ package dev.anachron.check.invariant;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
-import dev.anachron.check.invariant.LogCopy.Entry;
 import dev.anachron.check.invariant.LogCopy.Executed;
 import dev.anachron.check.order.ByVersion;
 import dev.anachron.history.Operation;
@@ -91,7 +90,7 @@ final class LogRemains implements Remains {
 
     @Override
     public String without(Operation lost) {
-        Entry change = change(lost);
+        Fact.Append change = change(lost);
         List<NodeId> keepers = copies.values().stream()
                 .filter(copy -> change != null && copy.has(change))
                 .map(copy -> copy.node)
@@ -106,7 +105,7 @@ final class LogRemains implements Remains {
 
     @Override
     public boolean has(Operation write) {
-        Entry change = change(write);
+        Fact.Append change = change(write);
         if (change == null || leading == null) {
             return false;
         }
@@ -116,13 +115,13 @@ final class LogRemains implements Remains {
                                 && isUnderWay(change))
                 : isKept(change, leading)
                         || attempts().getOrDefault(change.content(), new LinkedHashSet<>()).stream()
-                                .anyMatch(version ->
-                                        isKept(new Entry(version, change.content()), leading));
+                                .anyMatch(version -> isKept(
+                                        new Fact.Append(version, change.content()), leading));
     }
 
-    private boolean isKept(Entry change, LogCopy leading) {
+    private boolean isKept(Fact.Append change, LogCopy leading) {
         // A leader that has lost an entry of its own epoch does not get it back from a follower.
-        if (leading.leads() == change.version().epoch() && !leading.has(change)) {
+        if (leading.leads() == change.entry().epoch() && !leading.has(change)) {
             return false;
         }
         for (LogCopy copy : copies.values()) {
@@ -151,7 +150,7 @@ final class LogRemains implements Remains {
     }
 
     /** Whether a majority may have accepted the entry. The next proposer will then find it. */
-    private boolean isUnderWay(Entry change) {
+    private boolean isUnderWay(Fact.Append change) {
         return copies.values().stream()
                 .max(Comparator.comparingLong(copy -> copy.accepted(change)))
                 .filter(copy -> copy.has(change))
@@ -159,12 +158,12 @@ final class LogRemains implements Remains {
     }
 
     /** The entry that a write became; null if no node recorded it. */
-    private @Nullable Entry change(Operation write) {
+    private Fact.@Nullable Append change(Operation write) {
         Described content = latest(executed.get(write.version()), write);
         if (content == null) {
             content = latest(appended().get(write.version()), write); // not executed yet
         }
-        return content == null ? null : new Entry(write.version(), content);
+        return content == null ? null : new Fact.Append(write.version(), content);
     }
 
     /**

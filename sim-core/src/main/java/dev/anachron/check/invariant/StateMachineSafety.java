@@ -3,8 +3,10 @@ package dev.anachron.check.invariant;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ByPosition;
+import dev.anachron.trace.LogState;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,13 +57,14 @@ public final class StateMachineSafety extends Invariant {
     }
 
     private static @Nullable Verdict see(
-            Noted noted, Version last, Replica replica, ByPosition<Noted> all) {
-        if (last.position() < replica.applied()) {
+            Noted noted, Version last, LogState replica, ByPosition<Noted> all) {
+        if (last.position() < replica.applied().position()) {
             return broken(
-                    noted.node() + ", which had applied index " + replica.applied()
+                    noted.node() + ", which had applied index "
+                            + replica.applied().position()
                             + ", went back to the snapshot of " + last + " at "
                             + SimTime.moment(noted.atNanos()) + ".",
-                    evidence(noted));
+                    Evidence.of(noted));
         }
         Noted first = all.get(last.position());
         if (first == null || ((Fact.Apply) first.fact()).entry().equals(last)) {
@@ -73,19 +76,19 @@ public final class StateMachineSafety extends Invariant {
                         + " had applied "
                         + ((Fact.Apply) first.fact()).entry() + " at that index at "
                         + SimTime.moment(first.atNanos()) + ".",
-                evidence(first),
-                evidence(noted));
+                Evidence.of(first),
+                Evidence.of(noted));
     }
 
     private static @Nullable Verdict see(
-            Noted noted, Fact.Apply apply, Replica replica, ByPosition<Noted> all) {
+            Noted noted, Fact.Apply apply, LogState replica, ByPosition<Noted> all) {
         long index = apply.entry().position();
-        if (index != replica.applied() + 1 && index != replica.lastInState() + 1) {
+        if (index != replica.applied().position() + 1 && index != replica.lastInState() + 1) {
             return broken(
                     noted.node() + " applied index " + index + " at "
                             + SimTime.moment(noted.atNanos()) + ", after index "
                             + replica.lastInState() + ".",
-                    evidence(noted));
+                    Evidence.of(noted));
         }
         Noted first = all.putIfAbsent(index, noted);
         if (first == null || same((Fact.Apply) first.fact(), apply)) {
@@ -98,8 +101,8 @@ public final class StateMachineSafety extends Invariant {
                         + " had applied " + ((Fact.Apply) first.fact()).entry() + " "
                         + ((Fact.Apply) first.fact()).content().text() + " at that index at "
                         + SimTime.moment(first.atNanos()) + ".",
-                evidence(first),
-                evidence(noted));
+                Evidence.of(first),
+                Evidence.of(noted));
     }
 
     private static boolean same(Fact.Apply one, Fact.Apply other) {

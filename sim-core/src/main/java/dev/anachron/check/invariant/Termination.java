@@ -51,7 +51,7 @@ public final class Termination implements Checker {
 
     @Override
     public Verdict check(Dossier part) {
-        if (!sought(part.trace())) {
+        if (!sought(part)) {
             return Verdict.untested("Nothing to judge: " + Agreement.NO_DECISION + ".");
         }
         long calmNanos = part.trace().lastFaultNanos().orElse(0);
@@ -77,18 +77,12 @@ public final class Termination implements Checker {
     }
 
     /** Whether any node decided or proposed anything. */
-    private static boolean sought(Trace trace) {
-        Events events = trace.events();
-        if (events.noted(Fact.Chosen.class).iterator().hasNext()
-                || events.noted(Fact.Accepted.class).iterator().hasNext()) {
-            return true;
-        }
-        for (Noted noted : events.noted(Fact.Role.class)) {
-            if (noted.fact() instanceof Fact.Role role && role.kind() == RoleKind.PROPOSER) {
-                return true;
-            }
-        }
-        return false;
+    private static boolean sought(Dossier part) {
+        Events events = part.trace().events();
+        return events.hasNoted(Fact.Chosen.class)
+                || events.hasNoted(Fact.Accepted.class)
+                || part.timeline().rolesAsNoted().stream()
+                        .anyMatch(span -> span.role().kind() == RoleKind.PROPOSER);
     }
 
     private static Verdict undecided(Operation change, long waitedNanos) {
@@ -142,7 +136,7 @@ public final class Termination implements Checker {
                                 node.getKey() + " never decided instance " + decision.getKey()
                                         + ", which " + noted.node() + " had decided at "
                                         + SimTime.moment(noted.atNanos()) + ".",
-                                Invariant.evidence(noted));
+                                Evidence.of(noted));
                     }
                 }
             }

@@ -5,6 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Invoked;
@@ -36,7 +37,7 @@ public final class Validity implements Checker {
 
     @Override
     public Verdict check(Dossier part) {
-        if (!part.trace().events().noted(Fact.Chosen.class).iterator().hasNext()) {
+        if (!part.trace().events().hasNoted(Fact.Chosen.class)) {
             return Verdict.untested("Nothing to judge: " + Agreement.NO_DECISION + ".");
         }
         Set<Command> proposed = new LinkedHashSet<>();
@@ -51,7 +52,7 @@ public final class Validity implements Checker {
                             noted.node() + " decided " + Agreement.told(chosen) + " at "
                                     + SimTime.moment(noted.atNanos())
                                     + ", which no client had asked for.",
-                            List.of(Invariant.evidence(noted)));
+                            List.of(Evidence.of(noted)));
                 }
             }
         }

@@ -10,8 +10,6 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.FinalState;
-import dev.anachron.trace.Span;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The remains of a store by its final values, where versions alone do not show what is there: a merge of CRDTs can drop a
@@ -28,7 +27,6 @@ final class ValueRemains implements Remains {
     private final FinalState state;
     private final Dossier part;
     private final Remains byVersions;
-    private final List<ProcessChanged> crashes;
     private final BitSet lost = new BitSet();
 
     /**
@@ -40,10 +38,6 @@ final class ValueRemains implements Remains {
         this.state = state;
         this.part = part;
         this.byVersions = byVersions;
-        this.crashes = part.timeline().stops().stream()
-                .map(Span::began)
-                .filter(stop -> stop.change() == ProcessChanged.Change.CRASHED)
-                .toList();
         for (History ofObject : part.byObject()) {
             compare(ofObject);
         }
@@ -201,10 +195,9 @@ final class ValueRemains implements Remains {
 
     /** Of equal additions, the one that had least time to reach other nodes is most likely the lost one. */
     private long nanosUntilCrash(Operation addition) {
-        return crashes.stream()
-                .filter(crash -> crash.node().equals(addition.servedBy())
-                        && crash.atNanos() >= addition.invokedNanos())
-                .mapToLong(crash -> crash.atNanos() - addition.invokedNanos())
+        return Stream.ofNullable(addition.servedBy())
+                .flatMap(node -> part.timeline().crashes(node, addition.invokedNanos()))
+                .mapToLong(crash -> crash.fromNanos() - addition.invokedNanos())
                 .findFirst()
                 .orElse(SimTime.NEVER);
     }

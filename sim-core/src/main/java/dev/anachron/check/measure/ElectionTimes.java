@@ -3,8 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
-import dev.anachron.spi.Fact;
 import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
@@ -17,10 +17,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +34,6 @@ public final class ElectionTimes {
 
     private final ClusterTimeline timeline;
     private final Set<NodeId> nodes = new TreeSet<>();
-    private final Map<NodeId, NavigableSet<Long>> crashes = new TreeMap<>();
     private final List<Long> times = new ArrayList<>();
 
     /** The leaders that have not been elected yet, without those of outdated epochs. */
@@ -57,24 +53,17 @@ public final class ElectionTimes {
 
     private ElectionTimes(ClusterTimeline timeline) {
         this.timeline = timeline;
-        timeline.roles().forEach(role -> nodes.add(role.began().node()));
-        timeline.stops().stream()
-                .filter(stop -> stop.began().change() == Change.CRASHED)
-                .forEach(stop -> crashes.computeIfAbsent(
-                                stop.began().node(), unused -> new TreeSet<>())
-                        .add(stop.fromNanos()));
-        for (Span<Noted> led : timeline.leaderships()) {
-            if (coming.isEmpty() || epoch(led) > epoch(coming.getLast())) {
+        timeline.roles().forEach(role -> nodes.add(role.node()));
+        long epoch = 0;
+        for (RoleSpan led : timeline.leaderships()) {
+            if (coming.isEmpty() || led.epoch() > epoch) {
+                epoch = led.epoch();
                 coming.add(led);
             } else if (isSame(
                     led.began(), coming.getLast().ended())) { // it said again that it leads
                 coming.add(new Span<>(coming.removeLast().began(), led.ended()));
             }
         }
-    }
-
-    private static long epoch(Span<Noted> led) {
-        return ((Fact.Role) led.began().fact()).epoch();
     }
 
     /** The times in nanoseconds, in the order of the crashes, one shard after the other. */
@@ -143,7 +132,9 @@ public final class ElectionTimes {
 
     /** Whether it has had a role ever since the leader crashed. */
     private boolean survived(NodeId node, long nowNanos) {
-        Long crash = crashes.getOrDefault(node, new TreeSet<>()).ceiling(crashedNanos);
-        return timeline.role(node, crashedNanos) != null && (crash == null || crash > nowNanos);
+        return timeline.role(node, crashedNanos) != null
+                && timeline.crashes(node, crashedNanos)
+                        .limit(1)
+                        .allMatch(crash -> crash.fromNanos() > nowNanos);
     }
 }

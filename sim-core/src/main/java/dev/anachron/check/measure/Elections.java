@@ -3,7 +3,6 @@ package dev.anachron.check.measure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Silence;
-import dev.anachron.spi.Fact;
 
 /** The number of elections of a leader. */
 public final class Elections implements Measure {
@@ -18,21 +17,11 @@ public final class Elections implements Measure {
     }
 
     @Override
-    public String unit() {
-        return "";
-    }
-
-    @Override
     public double measure(Dossier run) {
         return Silence.of(run)
                 ? Double.NaN
-                : run.parts().stream().mapToLong(Elections::epochsLed).sum();
-    }
-
-    private static long epochsLed(Dossier part) {
-        return part.timeline().leaderships().stream()
-                .mapToLong(role -> ((Fact.Role) role.began().fact()).epoch())
-                .distinct()
-                .count();
+                : run.parts().stream()
+                        .mapToLong(part -> part.timeline().elections().size())
+                        .sum();
     }
 }

@@ -53,10 +53,11 @@ public final class Waits {
 
     /** The longest wait; 0 if there was none. */
     public static long longestNanos(String subject, Dossier run) {
-        return waits(subject, worstPart(subject, run)).stream()
-                .mapToLong(Wait::nanos)
-                .max()
-                .orElse(0);
+        return longestNanos(waits(subject, worstPart(subject, run)));
+    }
+
+    private static long longestNanos(List<Wait> waits) {
+        return waits.stream().mapToLong(Wait::nanos).max().orElse(0);
     }
 
     /** Whether there is a story: the run has a trace and a long wait. */
@@ -113,10 +114,7 @@ public final class Waits {
                 ? run
                 : Collections.max(
                         run.parts(),
-                        Comparator.comparingLong(part -> waits(subject, part).stream()
-                                .mapToLong(Wait::nanos)
-                                .max()
-                                .orElse(0)));
+                        Comparator.comparingLong(part -> longestNanos(waits(subject, part))));
     }
 
     /**
@@ -154,7 +152,7 @@ public final class Waits {
         if (subject.equals("availability") || subject.equals("unavailable-for")) {
             return waits;
         }
-        long longestNanos = waits.stream().mapToLong(Wait::nanos).max().orElse(0);
+        long longestNanos = longestNanos(waits);
         slowest(subject, part).filter(wait -> wait.nanos() > longestNanos).ifPresent(waits::add);
         return waits;
     }

@@ -4,7 +4,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.TimeSpan;
-import dev.anachron.spi.Fact;
 import dev.anachron.trace.ClusterTimeline;
 
 import java.util.List;
@@ -21,10 +20,7 @@ public record LeaderSpan(NodeId node, long epoch, TimeSpan span) {
     /** All of these times in the run, in the order of their beginnings. */
     public static List<LeaderSpan> of(ClusterTimeline timeline, long endNanos) {
         return timeline.leaderships().stream()
-                .map(role -> new LeaderSpan(
-                        role.began().node(),
-                        ((Fact.Role) role.began().fact()).epoch(),
-                        TimeSpan.of(role, endNanos)))
+                .map(role -> new LeaderSpan(role.node(), role.epoch(), TimeSpan.of(role, endNanos)))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart.elections;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.picture.figure.Axis;
@@ -11,10 +12,8 @@ import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
-import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.RoleSpan;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -30,19 +29,17 @@ public final class ElectionsChart implements Chart {
     private static final double FEWEST_TERMS = 4;
 
     /** The candidacies and the won elections. */
-    private record Votes(List<Noted> stood, List<Noted> won) {
-        static Votes of(Trace trace) {
+    private record Votes(List<RoleSpan> stood, List<RoleSpan> won) {
+        static Votes of(Judged judged) {
             Votes votes = new Votes(new ArrayList<>(), new ArrayList<>());
-            trace.of(Noted.class).forEach(votes::add);
-            return votes;
-        }
-
-        private void add(Noted noted) {
-            if (noted.fact() instanceof Fact.Role role && role.kind() == RoleKind.CANDIDATE) {
-                stood.add(noted);
-            } else if (Roles.leads(noted.fact())) {
-                won.add(noted);
+            for (RoleSpan span : judged.dossier().timeline().rolesAsNoted()) {
+                if (span.role().kind() == RoleKind.CANDIDATE) {
+                    votes.stood.add(span);
+                } else if (span.leads()) {
+                    votes.won.add(span);
+                }
             }
+            return votes;
         }
     }
 
@@ -65,12 +62,12 @@ public final class ElectionsChart implements Chart {
 
     @Override
     public boolean applies(Judged judged) {
-        return !Votes.of(judged.run().trace()).stood().isEmpty();
+        return !Votes.of(judged).stood().isEmpty();
     }
 
     @Override
     public Figure draw(Judged judged) {
-        Votes votes = Votes.of(judged.run().trace());
+        Votes votes = Votes.of(judged);
         List<Series> series = new ArrayList<>();
         if (!votes.stood().isEmpty()) {
             List<Series.Point> stood =
@@ -81,7 +78,7 @@ public final class ElectionsChart implements Chart {
         if (!votes.won().isEmpty()) {
             boolean named = votes.won().size() <= NAMED;
             List<Series.Point> won = votes.won().stream()
-                    .map(noted -> named ? point(noted).noted(noted.node().name()) : point(noted))
+                    .map(span -> named ? point(span).noted(span.node().name()) : point(span))
                     .toList();
             series.add(new Series.Points("won", Role.LEADER, Shape.DIAMOND, won));
         }
@@ -96,16 +93,15 @@ public final class ElectionsChart implements Chart {
                 List.of());
     }
 
-    private static Series.Point point(Noted noted) {
-        long term = ((Fact.Role) noted.fact()).epoch();
-        return Series.Point.emphasised(OverTime.seconds(noted.atNanos()), (double) term);
+    private static Series.Point point(RoleSpan span) {
+        return Series.Point.emphasised(OverTime.seconds(span.fromNanos()), (double) span.epoch());
     }
 
     private static double highest(Votes votes) {
         double highest = 1;
-        for (List<Noted> marks : List.of(votes.stood(), votes.won())) {
-            for (Noted noted : marks) {
-                highest = Math.max(highest, point(noted).at().y());
+        for (List<RoleSpan> marks : List.of(votes.stood(), votes.won())) {
+            for (RoleSpan span : marks) {
+                highest = Math.max(highest, point(span).at().y());
             }
         }
         return highest;
@@ -115,8 +111,8 @@ public final class ElectionsChart implements Chart {
         boolean nothing = votes.stood().isEmpty() && votes.won().isEmpty();
         String words = nothing
                 ? "no node stood for election"
-                : count(votes.stood().size(), "candidacy", "candidacies") + ", "
-                        + count(votes.won().size(), "election", "elections") + " won; the last "
+                : Counts.of(votes.stood().size(), "candidacy", "candidacies") + ", "
+                        + Counts.of(votes.won().size(), "election", "elections") + " won; the last "
                         + Roles.era(judged.run().trace()) + " was "
                         + Digits.plain(highest(votes), 0);
         return new Figure.Heading(
@@ -124,9 +120,5 @@ public final class ElectionsChart implements Chart {
                 words,
                 "Candidacies and elections won over time, by term: " + words + ".",
                 nothing ? words : "");
-    }
-
-    private static String count(int number, String one, String many) {
-        return number + " " + (number == 1 ? one : many);
     }
 }
