@@ -79,9 +79,4 @@ final class Cursor {
         at += length;
         return new Recorded(type, Arrays.copyOfRange(array, at - length, at), words);
     }
-
-    void skip() {
-        int length = (int) natural();
-        at += length;
-    }
 }

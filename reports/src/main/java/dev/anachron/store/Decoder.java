@@ -31,12 +31,12 @@ import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import dev.anachron.trace.TraceEvent.Sent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the events that an {@link Encoder} wrote. */
@@ -99,11 +99,7 @@ final class Decoder {
         FaultType type = FaultType.valueOf(in.text());
         String sentence = in.text();
         boolean lies = in.signed() != 0;
-        List<NodeId> parties = new ArrayList<>();
-        for (long left = in.signed(); left > 0; left--) {
-            parties.add(in.party());
-        }
-        return new FaultDescription(type, parties, sentence, lies);
+        return new FaultDescription(type, many(in::party), sentence, lies);
     }
 
     private int input() {
@@ -221,7 +217,11 @@ final class Decoder {
     }
 
     private <T> List<T> many(Supplier<T> one) {
-        return Stream.generate(one).limit(in.signed()).toList();
+        List<T> items = new ArrayList<>();
+        for (long left = in.signed(); left > 0; left--) {
+            items.add(one.get());
+        }
+        return Collections.unmodifiableList(items);
     }
 
     private Command asked(int operation) {
@@ -369,11 +369,7 @@ final class Decoder {
     }
 
     private List<Fact.Served.Heard> heard() {
-        List<Fact.Served.Heard> heard = new ArrayList<>();
-        for (long left = in.signed(); left > 0; left--) {
-            heard.add(new Fact.Served.Heard(in.party(), in.version()));
-        }
-        return heard;
+        return many(() -> new Fact.Served.Heard(in.party(), in.version()));
     }
 
     private Fact served(int head) {
@@ -388,11 +384,7 @@ final class Decoder {
 
     private Fact event() {
         Fact.Event.Kind kind = Fact.Event.Kind.valueOf(in.text());
-        List<Long> counts = new ArrayList<>();
-        for (long left = in.signed(); left > 0; left--) {
-            counts.add(in.signed());
-        }
-        return new Fact.Event(kind, new LogicalTime(counts));
+        return new Fact.Event(kind, new LogicalTime(many(in::signed)));
     }
 
     private Fact committed(int head) {

@@ -23,7 +23,9 @@ import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceSink;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,8 +99,7 @@ final class Encoder implements TraceSink {
             party(changed.node());
             out.text(changed.change().name());
             if (found != null) {
-                out.signed(found.size());
-                found.forEach(facts::stored);
+                many(found, facts::stored);
             }
             out.signed(changed.fault());
         } else if (event instanceof TraceEvent.ClockChanged clock) {
@@ -114,8 +115,7 @@ final class Encoder implements TraceSink {
             out.text(fault.description().type().name());
             out.text(fault.description().sentence());
             out.signed(fault.description().lies() ? 1 : 0);
-            out.signed(fault.description().parties().size());
-            fault.description().parties().forEach(this::party);
+            many(fault.description().parties(), this::party);
         } else {
             throw new AssertionError("no such event: " + event);
         }
@@ -151,6 +151,12 @@ final class Encoder implements TraceSink {
         out.signed(line.driftPpb());
     }
 
+    /** Writes the number of items, and then each of them. */
+    <T> void many(Collection<T> items, Consumer<T> one) {
+        out.signed(items.size());
+        items.forEach(one);
+    }
+
     void party(NodeId party) {
         out.text(party.name());
     }
@@ -184,12 +190,12 @@ final class Encoder implements TraceSink {
             return;
         }
         List<String> sessions = message.liveSessions();
-        out.one(sessions.isEmpty() ? Layout.OF_NODE : Layout.WITH_SESSIONS);
-        out.text((message.isUrgent() ? Recorded.URGENT : "") + message.type());
+        out.text(
+                sessions.isEmpty() ? Layout.OF_NODE : Layout.WITH_SESSIONS,
+                (message.isUrgent() ? Recorded.URGENT : "") + message.type());
         tokens.write(message);
         if (!sessions.isEmpty()) {
-            out.signed(sessions.size());
-            sessions.forEach(out::text);
+            many(sessions, out::text);
         }
     }
 
@@ -244,39 +250,30 @@ final class Encoder implements TraceSink {
 
     void value(Value value) {
         if (value instanceof Value.Int number) {
-            out.one(INT);
-            out.signed(number.number());
+            out.signed(INT, number.number());
         } else if (value instanceof Value.Flag flag) {
             out.one(flag.truth() ? YES : NO);
         } else if (value instanceof Value.Grant grant) {
-            out.one(GRANT);
-            out.signed(grant.token());
+            out.signed(GRANT, grant.token());
             out.signed(grant.leaseNanos());
         } else if (value instanceof Value.Items items) {
             out.one(ITEMS);
-            out.signed(items.items().size());
-            items.items().forEach(this::value);
+            many(items.items(), this::value);
         } else if (value instanceof Value.Siblings siblings) {
             out.one(SIBLINGS);
-            out.signed(siblings.values().size());
-            siblings.values().forEach(this::value);
+            many(siblings.values(), this::value);
         } else if (value instanceof Value.Text text) {
-            out.one(TEXT);
-            out.text(text.content());
+            out.text(TEXT, text.content());
         } else if (value instanceof Value.Word word) {
-            out.one(WORD);
-            out.text(word.word());
+            out.text(WORD, word.word());
         } else if (value instanceof Value.Listing listing) {
             out.one(LISTING);
-            out.signed(listing.values().size());
-            listing.values().forEach(this::value);
+            many(listing.values(), this::value);
         } else if (value instanceof Value.Actions actions) {
             out.one(ACTIONS);
-            out.signed(actions.actions().size());
-            actions.actions().forEach(this::action);
+            many(actions.actions(), this::action);
         } else if (value instanceof Value.Nil nothing) {
-            out.one(NIL);
-            out.text(nothing.said());
+            out.text(NIL, nothing.said());
         }
     }
 
@@ -300,45 +297,34 @@ final class Encoder implements TraceSink {
         }
         known[slot] = command;
         if (command instanceof Command.Read) {
-            out.one(READ);
-            out.text(command.key());
+            out.text(READ, command.key());
         } else if (command instanceof Command.Write write) {
             write(write);
         } else if (command instanceof Command.Add add) {
-            out.one(add.answers() ? ADD : SILENT_ADD);
-            out.text(command.key());
+            out.text(add.answers() ? ADD : SILENT_ADD, command.key());
             out.signed(add.delta());
         } else if (command instanceof Command.CompareAndSet cas) {
-            out.one(CAS);
-            out.text(command.key());
+            out.text(CAS, command.key());
             value(cas.expected());
             value(cas.value());
         } else if (command instanceof Command.Acquire) {
-            out.one(ACQUIRE);
-            out.text(command.key());
+            out.text(ACQUIRE, command.key());
         } else if (command instanceof Command.Release release) {
-            out.one(RELEASE);
-            out.text(command.key());
+            out.text(RELEASE, command.key());
             out.signed(release.token());
         } else if (command instanceof Command.Delete) {
-            out.one(DELETE);
-            out.text(command.key());
+            out.text(DELETE, command.key());
         } else if (command instanceof Command.Dequeue) {
-            out.one(DEQUEUE);
-            out.text(command.key());
+            out.text(DEQUEUE, command.key());
         } else if (command instanceof Command.Transaction transaction) {
-            out.one(TRANSACTION);
-            out.text("");
-            out.signed(transaction.statements().size());
-            transaction.statements().forEach(this::statement);
+            out.text(TRANSACTION, "");
+            many(transaction.statements(), this::statement);
         } else if (command instanceof Command.Generate) {
-            out.one(GENERATE);
-            out.text(command.key());
+            out.text(GENERATE, command.key());
         } else if (command instanceof LogRequest request) {
             logRequest(request);
         } else if (command instanceof ZnodeRequest znode) {
-            out.one(ZNODE);
-            out.text(command.key());
+            out.text(ZNODE, command.key());
             out.text(znode.verb().name());
             out.text(znode.session());
             out.one(znode.watch() ? 1 : 0);
@@ -347,26 +333,23 @@ final class Encoder implements TraceSink {
         }
     }
 
-    /** Writes a command that puts a value or an item into its object, or takes one out. */
     private void logRequest(LogRequest request) {
         if (request instanceof LogRequest.Send send) {
             put(SEND, send, send.message());
         } else if (request instanceof LogRequest.AtOffsets at) {
-            out.one(at instanceof LogRequest.Poll ? POLL : COMMIT_OFFSETS);
-            out.text("");
+            out.text(at instanceof LogRequest.Poll ? POLL : COMMIT_OFFSETS, "");
             out.signed(at.offsets().size());
             at.offsets().forEach((key, offset) -> {
                 out.text(key);
                 out.signed(offset);
             });
         } else if (request instanceof LogRequest.ListOffsets list) {
-            out.one(LIST_OFFSETS);
-            out.text("");
-            out.signed(list.keys().size());
-            list.keys().forEach(out::text);
+            out.text(LIST_OFFSETS, "");
+            many(list.keys(), out::text);
         }
     }
 
+    /** Writes a command that puts a value or an item into its object, or takes one out. */
     private void put(Command command) {
         if (command instanceof Command.PutIfAbsent put) {
             put(PUT_IF_ABSENT, command, put.value());
@@ -382,8 +365,7 @@ final class Encoder implements TraceSink {
     }
 
     private void put(int code, Command command, Value value) {
-        out.one(code);
-        out.text(command.key());
+        out.text(code, command.key());
         value(value);
     }
 
@@ -408,19 +390,16 @@ final class Encoder implements TraceSink {
     }
 
     private void statement(int code, String key, long number) {
-        out.one(code);
-        out.text(key);
+        out.text(code, key);
         out.signed(number);
     }
 
     private void write(Command.Write write) {
         if (write.value() instanceof Value.Int number) {
-            out.one(write.fenced() ? FENCED_WRITE : WRITE);
-            out.text(write.key());
+            out.text(write.fenced() ? FENCED_WRITE : WRITE, write.key());
             out.signed(number.number());
         } else {
-            out.one(write.fenced() ? FENCED_WRITE_VALUE : WRITE_VALUE);
-            out.text(write.key());
+            out.text(write.fenced() ? FENCED_WRITE_VALUE : WRITE_VALUE, write.key());
             value(write.value());
         }
         if (write.fenced()) {

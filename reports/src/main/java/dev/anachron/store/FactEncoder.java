@@ -161,8 +161,7 @@ final class FactEncoder {
         } else if (fact instanceof Fact.Event event) {
             begin(SERVED, KNOWN, noted);
             out.text(event.kind().name());
-            out.signed(event.time().counts().size());
-            event.time().counts().forEach(out::signed);
+            encoder.many(event.time().counts(), out::signed);
         } else if (fact instanceof Fact.Role role) {
             begin(ROLE, role.leads() ? LATE : 0, noted);
             out.text(role.role());
