@@ -8,6 +8,8 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.result.Content;
 
+import java.io.IOException;
+import java.io.Writer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,13 +28,15 @@ import java.util.TreeMap;
  */
 final class PlumeText {
     private final Run run;
-    private final Map<String, Integer> keys = new TreeMap<>();
+    private final PlumeLines lines;
     private final Map<String, Map<String, Integer>> values = new TreeMap<>();
     private final Map<String, Set<Value>> read = new TreeMap<>();
 
     private PlumeText(Run run) {
         this.run = run;
-        run.history().keys().forEach(key -> keys.put(key, keys.size()));
+        this.lines = new PlumeLines(
+                Ranks.among(run.history().keys().stream()),
+                Ranks.among(run.history().operations().stream().map(Operation::process)));
         run.history()
                 .reads()
                 .forEach(one -> read.computeIfAbsent(one.command().key(), key -> new HashSet<>())
@@ -52,11 +56,7 @@ final class PlumeText {
             }
             plume.number(command);
         }
-        return Content.lines(out -> {
-            for (String line : plume.lines()) {
-                out.append(line).append('\n');
-            }
-        });
+        return Content.lines(plume::write);
     }
 
     private void number(Command command) throws NotExportableException {
@@ -70,18 +70,14 @@ final class PlumeText {
         }
     }
 
-    private List<String> lines() {
+    private void write(Writer out) throws IOException {
         List<Operation> bySession = new ArrayList<>(run.history().operations());
         bySession.sort(Comparator.comparingInt(Operation::process));
-        Map<Integer, Integer> sessions = new TreeMap<>();
-        List<String> lines = new ArrayList<>();
         for (Operation operation : bySession) {
-            int session = sessions.computeIfAbsent(operation.process(), process -> sessions.size());
             if (counts(operation)) {
-                lines.add(line(operation, session));
+                out.append(line(operation));
             }
         }
-        return lines;
     }
 
     private boolean counts(Operation operation) {
@@ -92,7 +88,7 @@ final class PlumeText {
         return operation.ok() || !operation.isRead();
     }
 
-    private String line(Operation operation, int session) {
+    private String line(Operation operation) {
         String key = operation.command().key();
         Value value = operation.command() instanceof Command.Write write
                 ? write.value()
@@ -101,8 +97,7 @@ final class PlumeText {
         // A value that was never written needs a new number, because 0 means the initial value.
         int number = written.getOrDefault(
                 value.text(), value.equals(Value.NIL) ? 0 : written.size() + 1);
-        int transaction = operation.outcome() == Outcome.FAIL ? -1 : operation.id();
-        return (operation.isRead() ? "r(" : "w(") + keys.get(key) + "," + number + "," + session
-                + "," + transaction + ")";
+        boolean failed = operation.outcome() == Outcome.FAIL;
+        return lines.line(operation, failed, !operation.isRead(), key, number);
     }
 }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -31,8 +30,8 @@ final class PorcupineJson {
     private static final int APART = 100;
 
     private final Run run;
-    private final Map<Long, Integer> ranks = new TreeMap<>();
-    private final Map<Integer, Integer> clients = new TreeMap<>();
+    private final Ranks<Long> ranks;
+    private final Ranks<Integer> clients;
 
     private PorcupineJson(Run run) {
         this.run = run;
@@ -45,12 +44,8 @@ final class PorcupineJson {
             instants.add(fault.atNanos());
             instants.add(fault.untilNanos());
         }
-        instants.forEach(nanos -> ranks.put(nanos, ranks.size() * APART));
-        run.history().operations().stream()
-                .map(Operation::process)
-                .distinct()
-                .sorted()
-                .forEach(process -> clients.put(process, clients.size()));
+        this.ranks = Ranks.among(instants.stream());
+        this.clients = Ranks.among(run.history().operations().stream().map(Operation::process));
     }
 
     static Content of(Run run) {
@@ -87,7 +82,7 @@ final class PorcupineJson {
     }
 
     private void element(Operation operation, JsonObject node) {
-        node.put("ClientId", Objects.requireNonNull(clients.get(operation.process())));
+        node.put("ClientId", clients.of(operation.process()));
         interval(operation.invokedNanos(), operation.latestEffectNanos(), node);
         node.put("Description", operation.text());
         node.put(
@@ -125,9 +120,9 @@ final class PorcupineJson {
     }
 
     private void interval(long fromNanos, long toNanos, JsonObject node) {
-        node.put("Start", Objects.requireNonNull(ranks.get(fromNanos)));
+        node.put("Start", (long) APART * ranks.of(fromNanos));
         node.put("OriginalStart", SimTime.text(fromNanos));
-        node.put("End", Objects.requireNonNull(ranks.get(toNanos)));
+        node.put("End", (long) APART * ranks.of(toNanos));
         node.put("OriginalEnd", SimTime.text(toNanos));
     }
 }

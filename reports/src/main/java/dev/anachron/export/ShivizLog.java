@@ -55,10 +55,7 @@ final class ShivizLog {
     }
 
     private void event(TraceEvent event) throws IOException {
-        if (event instanceof FaultChanged) {
-            return;
-        }
-        if (event instanceof Dropped) {
+        if (event instanceof FaultChanged || event instanceof Dropped) {
             return;
         }
         int host = hosts.computeIfAbsent(event.place(), unused -> {

@@ -12,53 +12,38 @@ import dev.anachron.result.Content;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * As {@link PlumeText}, for transactions. Plume needs unique values, so the id of a write
  * replaces its value. A read of a list has its last item.
  */
 final class TransactionsPlume {
-    private static final int ABORTED = -1;
 
     private TransactionsPlume() {}
 
     static Content of(Run run) {
         List<Attempt> attempts = new ArrayList<>(
                 Recorded.of(new Dossier(run.history(), run.trace())).attempts());
-        SortedMap<String, Integer> keys = new TreeMap<>();
-        attempts.forEach(attempt -> attempt.micros().forEach(micro -> keys.put(micro.key(), 0)));
-        int number = 0;
-        for (var key : keys.entrySet()) {
-            key.setValue(number++);
-        }
+        PlumeLines lines = new PlumeLines(
+                Ranks.among(attempts.stream()
+                        .flatMap(one -> one.micros().stream())
+                        .map(MicroOperation::key)),
+                Ranks.among(attempts.stream().map(Attempt::operation).map(Operation::process)));
         attempts.sort(Comparator.comparing(
                 Attempt::operation,
                 Comparator.comparingInt(Operation::process).thenComparingInt(Operation::id)));
-        SortedMap<Integer, Integer> sessions = new TreeMap<>();
-        List<String> lines = new ArrayList<>();
-        for (Attempt attempt : attempts) {
-            Operation operation = attempt.operation();
-            int session = sessions.computeIfAbsent(operation.process(), process -> sessions.size());
-            boolean aborted = attempt.outcome() == Outcome.FAIL;
-            if (aborted || attempt.tookEffect()) {
-                for (MicroOperation micro : attempt.micros()) {
-                    lines.add(line(micro, keys, session, aborted ? ABORTED : operation.id()));
+        return Content.lines(out -> {
+            for (Attempt attempt : attempts) {
+                boolean aborted = attempt.outcome() == Outcome.FAIL;
+                if (aborted || attempt.tookEffect()) {
+                    for (MicroOperation micro : attempt.micros()) {
+                        boolean writes = micro.kind().writes();
+                        out.append(lines.line(
+                                attempt.operation(), aborted, writes, micro.key(), value(micro)));
+                    }
                 }
             }
-        }
-        return Content.lines(out -> {
-            for (String line : lines) {
-                out.append(line).append('\n');
-            }
         });
-    }
-
-    private static String line(
-            MicroOperation micro, SortedMap<String, Integer> keys, int session, int transaction) {
-        return (micro.kind().writes() ? "w(" : "r(") + keys.get(micro.key()) + "," + value(micro)
-                + "," + session + "," + transaction + ")";
     }
 
     /** The number of a value; 0 for the initial one. */

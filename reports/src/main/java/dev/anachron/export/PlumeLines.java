@@ -1,0 +1,14 @@
+package dev.anachron.export;
+
+import dev.anachron.history.Operation;
+
+/** The lines of {@link PlumeText}, in which objects and processes have numbers. */
+record PlumeLines(Ranks<String> keys, Ranks<Integer> sessions) {
+    private static final int ABORTED = -1;
+
+    String line(Operation operation, boolean aborted, boolean writes, String key, long value) {
+        return (writes ? "w(" : "r(") + keys.of(key) + "," + value + ","
+                + sessions.of(operation.process()) + "," + (aborted ? ABORTED : operation.id())
+                + ")\n";
+    }
+}
