@@ -1,7 +1,9 @@
 package dev.anachron.page;
 
 import dev.anachron.page.VariantView.Picture;
+import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.ChartKind;
 import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Comparisons;
@@ -25,12 +27,7 @@ final class ChartPictures {
     static List<Picture> of(List<Chart> charts, Judged judged, boolean files) {
         return charts.stream()
                 .filter(chart -> files || chart.section() != Chart.Section.FILE)
-                .map(chart -> new Picture(
-                        chart.name(),
-                        chart.title(),
-                        chart.caption(),
-                        chart.section(),
-                        chart.draw(judged)))
+                .map(chart -> picture(chart, chart.draw(judged)))
                 .toList();
     }
 
@@ -41,15 +38,12 @@ final class ChartPictures {
             if (!files && comparison.section() == Chart.Section.FILE) {
                 continue;
             }
-            comparison
-                    .draw(report)
-                    .ifPresent(figure -> pictures.add(new Picture(
-                            comparison.name(),
-                            comparison.title(),
-                            comparison.caption(),
-                            comparison.section(),
-                            figure)));
+            comparison.draw(report).ifPresent(figure -> pictures.add(picture(comparison, figure)));
         }
         return pictures;
+    }
+
+    private static Picture picture(ChartKind kind, Figure figure) {
+        return new Picture(kind.name(), kind.title(), kind.caption(), kind.section(), figure);
     }
 }

@@ -27,6 +27,11 @@ public record Figure(
         guides = List.copyOf(guides);
     }
 
+    /** A figure without bands and guides. */
+    public Figure(Heading heading, Axis x, Axis y, List<Series> series) {
+        this(heading, x, y, series, List.of(), List.of());
+    }
+
     /**
      * The texts around a picture.
      *

@@ -1,7 +1,6 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.picture.layout.Canvas;
-import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
@@ -77,14 +76,7 @@ final class FigureLayout {
         beside.draw(place, canvas);
         xLabel(plot);
         notice(plot);
-        canvas.label(
-                Lettering.muted(12),
-                Anchor.START,
-                MARGIN,
-                HEIGHT - 14,
-                Label.Reach.NONE,
-                source,
-                "");
+        canvas.optionalText(Lettering.muted(12), Anchor.START, MARGIN, HEIGHT - 14, source);
         return canvas.drawing(
                 new Style.Classes("figure"), WIDTH, HEIGHT, figure.title(), figure.alt());
     }
@@ -104,7 +96,7 @@ final class FigureLayout {
         double y = first - step;
         for (String line : TextWidth.lines(words, look, WIDTH - 2 * MARGIN, MOST_LINES)) {
             y += step;
-            add(line, MARGIN, y, Anchor.START, look);
+            canvas.text(look, Anchor.START, MARGIN, y, line);
         }
         return Math.max(first, y);
     }
@@ -128,7 +120,7 @@ final class FigureLayout {
             used += width;
         }
         keys(row, base);
-        add(label, MARGIN, base, Anchor.START, AXIS);
+        canvas.text(AXIS, Anchor.START, MARGIN, base, label);
         return base + 10;
     }
 
@@ -138,7 +130,7 @@ final class FigureLayout {
                 - row.stream().mapToDouble(FigureLayout::keyWidth).sum();
         for (Series series : row) {
             canvas.add(MarkLayout.key(series, new Position(x + 30, base - 5)));
-            add(series.name(), x + 44, base, Anchor.START, BODY);
+            canvas.text(BODY, Anchor.START, x + 44, base, series.name());
             x += keyWidth(series);
         }
     }
@@ -148,13 +140,14 @@ final class FigureLayout {
     }
 
     private void xLabel(Box plot) {
-        add(label(figure.x()), plot.right(), HEIGHT - 14, Anchor.END, AXIS);
+        canvas.text(AXIS, Anchor.END, plot.right(), HEIGHT - 14, label(figure.x()));
     }
 
     private void notice(Box plot) {
         Position middle = new Position(plot.x() + plot.width() / 2, plot.y() + plot.height() / 2);
         Lettering look = Lettering.muted(20);
-        add(figure.heading().notice(), middle.x(), middle.y(), Anchor.MIDDLE, look);
+        canvas.text(
+                look, Anchor.MIDDLE, middle.x(), middle.y(), figure.heading().notice());
     }
 
     /** Where the plot begins: right of the widest label of the y axis. */
@@ -197,9 +190,5 @@ final class FigureLayout {
         return axis instanceof Axis.Numbers numbers && !numbers.unit().isEmpty()
                 ? axis.label() + " (" + numbers.unit() + ")"
                 : axis.label();
-    }
-
-    private void add(String words, double x, double y, Anchor anchor, Lettering look) {
-        canvas.text(look, anchor, x, y, words);
     }
 }

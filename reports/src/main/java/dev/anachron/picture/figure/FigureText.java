@@ -1,8 +1,7 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.base.Digits;
-
-import java.util.Locale;
+import dev.anachron.spi.Spelling;
 
 /** Lists a figure as text, one line per mark. An exclamation mark means emphasis. */
 final class FigureText {
@@ -41,7 +40,7 @@ final class FigureText {
             head("bars", series, "width " + number(bars.width()));
             bars.tops().forEach(at -> line("  " + place(at)));
         } else if (series instanceof Series.Spans spans) {
-            head("spans", series, spans.height().name().toLowerCase(Locale.ROOT));
+            head("spans", series, Spelling.of(spans.height()));
             spans.spans().forEach(this::span);
         } else if (series instanceof Series.Cards cards) {
             head("cards", series, cards.shape().text() + (cards.dashed() ? " dashed" : ""));
@@ -55,32 +54,30 @@ final class FigureText {
             links.links().forEach(this::link);
         } else if (series instanceof Series.Ways ways) {
             boolean full = ways.pen() == Series.Pen.FULL;
-            head("ways", series, full ? "" : ways.pen().name().toLowerCase(Locale.ROOT));
+            head("ways", series, full ? "" : Spelling.of(ways.pen()));
             ways.ways().forEach(this::link);
         } else if (series instanceof Series.Labels labels) {
             head("labels", series, "");
             labels.labels()
                     .forEach(one -> line("  " + number(one.y()) + " \"" + one.words() + "\""));
         } else if (series instanceof Series.Rug rug) {
-            head("rug", series, rug.edge().name().toLowerCase(Locale.ROOT));
+            head("rug", series, Spelling.of(rug.edge()));
             rug.at().forEach(at -> line("  " + number(at)));
         }
     }
 
     private void head(String kind, Series series, String more) {
-        String name = series.name().isEmpty() ? "" : " \"" + series.name() + "\"";
-        line(kind + name + " " + series.role().text() + (more.isEmpty() ? "" : " " + more));
+        line(kind + quoted(series.name()) + " " + series.role().text()
+                + (more.isEmpty() ? "" : " " + more));
     }
 
     private void point(Series.Point point) {
-        String note = point.note().isEmpty() ? "" : " \"" + point.note() + "\"";
-        line("  " + place(point.at()) + (point.emphasised() ? " !" : "") + note);
+        line("  " + place(point.at()) + (point.emphasised() ? " !" : "") + quoted(point.note()));
     }
 
     private void cell(Series.Cell cell) {
-        String words = cell.words().isEmpty() ? "" : " \"" + cell.words() + "\"";
         line("  " + place(cell.at()) + (cell.framed() ? " !" : "") + " \"" + cell.mark() + "\""
-                + words);
+                + quoted(cell.words()));
     }
 
     private void link(Series.Link link) {
@@ -88,8 +85,8 @@ final class FigureText {
     }
 
     private void span(Series.Span span) {
-        String label = span.label().isEmpty() ? "" : " \"" + span.label() + "\"";
-        line("  lane " + span.lane() + ": " + stretch(span.from(), span.to()) + label);
+        line("  lane " + span.lane() + ": " + stretch(span.from(), span.to())
+                + quoted(span.label()));
     }
 
     private void line(String line) {
@@ -106,5 +103,9 @@ final class FigureText {
 
     private static String number(double value) {
         return Digits.plain(value, 6);
+    }
+
+    private static String quoted(String words) {
+        return words.isEmpty() ? "" : " \"" + words + "\"";
     }
 }

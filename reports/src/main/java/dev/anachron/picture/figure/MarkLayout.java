@@ -12,7 +12,6 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
-import dev.anachron.picture.model.Text;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -303,8 +302,7 @@ final class MarkLayout {
     /** Writes a label above the beginning of a span, unless another label is there. */
     private void label(String words, double x, double y) {
         double start = Math.min(x, place.plot().right() - LABEL.width(words));
-        canvas.add(Label.fixed(new Text(words, new Position(start, y), Anchor.START, LABEL))
-                .optional());
+        canvas.optionalText(LABEL, Anchor.START, start, y, words);
     }
 
     private void rug(Series.Rug rug) {

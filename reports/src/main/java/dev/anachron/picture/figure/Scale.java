@@ -1,5 +1,7 @@
 package dev.anachron.picture.figure;
 
+import dev.anachron.spi.Spelling;
+
 /** The distribution of numbers along an axis. */
 public enum Scale {
     LINEAR,
@@ -28,11 +30,6 @@ public enum Scale {
 
     /** The name in listings. */
     public String text() {
-        return switch (this) {
-            case LINEAR -> "linear";
-            case LOG -> "log";
-            case SYMLOG -> "symlog";
-            case NINES -> "nines";
-        };
+        return Spelling.of(this);
     }
 }

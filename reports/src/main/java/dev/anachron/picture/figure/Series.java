@@ -4,13 +4,35 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 
 import java.util.List;
+import java.util.stream.Stream;
 
-/** A group of marks. The set is closed, since every renderer draws every kind. */
+/**
+ * A group of marks. The set is closed, since every renderer draws every kind.
+ * Results store these records, so their names and components must stay.
+ */
 public sealed interface Series {
     /** The name in the legend; empty if it is not there. */
     String name();
 
     Role role();
+
+    /** Those with marks, so that a legend names nothing that the picture lacks. */
+    static List<Series> withMarks(Series... all) {
+        return Stream.of(all).filter(one -> !isEmpty(one)).toList();
+    }
+
+    private static boolean isEmpty(Series one) {
+        return (one instanceof Points points && points.points().isEmpty())
+                || (one instanceof Line line && line.vertices().isEmpty())
+                || (one instanceof Bars bars && bars.tops().isEmpty())
+                || (one instanceof Cards cards && cards.cards().isEmpty())
+                || (one instanceof Cells cells && cells.cells().isEmpty())
+                || (one instanceof Ways ways && ways.ways().isEmpty())
+                || (one instanceof Links links && links.links().isEmpty())
+                || (one instanceof Spans spans && spans.spans().isEmpty())
+                || (one instanceof Labels labels && labels.labels().isEmpty())
+                || (one instanceof Rug rug && rug.at().isEmpty());
+    }
 
     /**
      * This series with all heights multiplied, for another unit of y. Lanes and edges have no

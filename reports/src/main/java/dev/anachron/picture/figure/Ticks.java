@@ -10,7 +10,7 @@ final class Ticks {
     /** A tick at a fraction of the axis. */
     record Entry(double fraction, String label) {}
 
-    private static final double[] NINES = {0, 50, 90, 95, 99, 99.9, 99.99};
+    private static final List<Double> NINES = List.of(0.0, 50.0, 90.0, 95.0, 99.0, 99.9, 99.99);
 
     private Ticks() {}
 
@@ -33,17 +33,11 @@ final class Ticks {
     }
 
     private static List<Double> values(Axis.Numbers axis, int most) {
-        if (axis.scale() == Scale.NINES) {
-            List<Double> values = new ArrayList<>();
-            for (double percentile : NINES) {
-                values.add(percentile);
-            }
-            return values;
-        }
         List<Double> values = switch (axis.scale()) {
             case LOG -> decades(axis.from(), axis.to(), most);
             case SYMLOG -> fromZero(axis, most);
-            default -> List.of();
+            case NINES -> NINES;
+            case LINEAR -> List.of();
         };
         return values.size() >= 2 ? values : linear(axis, most);
     }

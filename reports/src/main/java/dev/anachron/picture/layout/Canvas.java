@@ -89,6 +89,11 @@ public final class Canvas {
         label(lettering, anchor, x, y, Label.Reach.NONE, words);
     }
 
+    /** Adds a text that does not move, and is left out if its place is taken. */
+    public void optionalText(Lettering lettering, Anchor anchor, double x, double y, String words) {
+        label(lettering, anchor, x, y, Label.Reach.NONE, words, "");
+    }
+
     /** Adds a text that goes on in another look. */
     public void text(
             Lettering lettering, double x, double y, String words, Lettering other, String rest) {

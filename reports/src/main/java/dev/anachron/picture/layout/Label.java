@@ -67,12 +67,6 @@ public record Label(
                 new Lead(mark, line));
     }
 
-    /** The same label, which the picture can do without. */
-    public Label optional() {
-        return new Label(
-                text, Stream.concat(shorter.stream(), Stream.of("")).toList(), reach, lead);
-    }
-
     List<String> wordings() {
         return Stream.concat(Stream.of(text.words()), shorter.stream()).toList();
     }

@@ -39,7 +39,7 @@ public final class TextWidth {
     }
 
     /** The length of the longest beginning that fits and ends with a word. */
-    private static int fitting(String words, Lettering look, double width) {
+    public static int fitting(String words, Lettering look, double width) {
         int end = words.length();
         while (end > 0 && look.width(words.substring(0, end)) > width) {
             end = words.lastIndexOf(' ', end - 1);

@@ -1,9 +1,11 @@
 package dev.anachron.picture.layout;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.picture.model.Box;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /** Converts instants to horizontal positions, and places the ticks of the axis. */
 public record TimeScale(TimeSpan span, double left, double right) {
@@ -18,6 +20,12 @@ public record TimeScale(TimeSpan span, double left, double right) {
         }
         double share = (double) (atNanos - span.fromNanos()) / span.lengthNanos();
         return left + share * (right - left);
+    }
+
+    /** The box between two instants, at least this wide so that a short time stays visible. */
+    public Box box(long fromNanos, long toNanos, double leastWidth, double y, double height) {
+        double x = x(fromNanos);
+        return new Box(x, y, Math.max(leastWidth, x(toNanos) - x), height);
     }
 
     /** Round instants within the span: 1, 2 or 5 times a power of ten apart. */
@@ -45,17 +53,15 @@ public record TimeScale(TimeSpan span, double left, double right) {
     }
 
     private long stepNanos(int most) {
-        long step = SimTime.MILLI;
-        int[] factors = {2, 5, 10};
-        long decade = step;
-        int next = 0;
-        while (span.lengthNanos() / step > most) {
-            step = decade * factors[next];
-            if (factors[next] == 10) {
-                decade = step;
-            }
-            next = (next + 1) % factors.length;
+        return roundNanos(SimTime.MILLI, step -> span.lengthNanos() / step <= most);
+    }
+
+    /** The shortest time that is enough, among 1, 2, 5, 10, 20 … times the least one. */
+    public static long roundNanos(long leastNanos, LongPredicate enough) {
+        long nanos = leastNanos;
+        for (int digit = 0; !enough.test(nanos); digit = (digit + 1) % 3) {
+            nanos = digit == 1 ? nanos / 2 * 5 : nanos * 2;
         }
-        return step;
+        return nanos;
     }
 }

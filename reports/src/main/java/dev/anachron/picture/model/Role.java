@@ -1,5 +1,7 @@
 package dev.anachron.picture.model;
 
+import dev.anachron.spi.Spelling;
+
 import java.util.List;
 
 /** The meaning of a colour. {@link Palette} assigns the colours. */
@@ -47,6 +49,11 @@ public enum Role {
         return NUMBERED.get(number % NUMBERED.size());
     }
 
+    /** As {@link #numbered}, without the black of ordinary marks. */
+    public static Role coloured(long number) {
+        return NUMBERED.get(1 + (int) (number % (NUMBERED.size() - 1)));
+    }
+
     /**
      * Whether a smaller number has the same colour, so that another feature must distinguish them.
      */
@@ -56,28 +63,6 @@ public enum Role {
 
     /** The name in listings and style sheets. */
     public String text() {
-        return switch (this) {
-            case READ -> "read";
-            case WRITE -> "write";
-            case UPDATE -> "update";
-            case FRESH -> "fresh";
-            case VIOLATION -> "violation";
-            case FAULT -> "fault";
-            case MARK -> "mark";
-            case OUTVOTED -> "outvoted";
-            case FAILED -> "failed";
-            case INDETERMINATE -> "indeterminate";
-            case LEADER -> "leader";
-            case DOWN -> "down";
-            case PLAIN -> "plain";
-            case FAINT -> "faint";
-            case FIRST -> "first";
-            case SECOND -> "second";
-            case THIRD -> "third";
-            case FOURTH -> "fourth";
-            case FIFTH -> "fifth";
-            case SIXTH -> "sixth";
-            case SEVENTH -> "seventh";
-        };
+        return Spelling.of(this);
     }
 }

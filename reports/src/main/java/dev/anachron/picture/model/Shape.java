@@ -1,5 +1,7 @@
 package dev.anachron.picture.model;
 
+import dev.anachron.spi.Spelling;
+
 /** The shape of a mark. Different kinds differ in shape as well as in colour. */
 public enum Shape {
     CIRCLE,
@@ -15,13 +17,6 @@ public enum Shape {
     }
 
     public String text() {
-        return switch (this) {
-            case CIRCLE -> "circle";
-            case SQUARE -> "square";
-            case TRIANGLE -> "triangle";
-            case DIAMOND -> "diamond";
-            case HOLLOW_DIAMOND -> "hollow diamond";
-            case CROSS -> "cross";
-        };
+        return Spelling.of(this).replace('-', ' ');
     }
 }

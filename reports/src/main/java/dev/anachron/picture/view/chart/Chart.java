@@ -4,15 +4,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Judged;
 
 /** A kind of picture of one variant. */
-public interface Chart {
-    /** The file's name without its ending, for example {@code latency}. */
-    String name();
-
-    /** The title. */
-    String title();
-
-    /** An explanation of the picture in one or two sentences. */
-    String caption();
+public interface Chart extends ChartKind {
 
     /** Whether there is data for it. Otherwise it is not drawn. */
     default boolean applies(Judged judged) {
@@ -33,10 +25,27 @@ public interface Chart {
         FILE
     }
 
-    /** The section of the page that shows it. */
-    default Section section() {
-        return Section.MORE;
+    Figure draw(Judged judged);
+
+    /** The title with the name of the variant. */
+    default String title(Judged judged) {
+        return title() + " · " + judged.variant().name();
     }
 
-    Figure draw(Judged judged);
+    /** The texts around a chart whose title is its finding. */
+    default Figure.Heading findingHeading(
+            Judged judged, String finding, String details, String notice) {
+        return TitleWords.heading(title(judged), finding, details, notice);
+    }
+
+    /**
+     * The texts around a chart with a summary below its title. An empty chart repeats it in its middle.
+     *
+     * @param content what the chart shows, for screen readers
+     */
+    default Figure.Heading summaryHeading(
+            Judged judged, String content, String summary, boolean empty) {
+        return new Figure.Heading(
+                title(judged), summary, content + ": " + summary + ".", empty ? summary : "");
+    }
 }

@@ -5,6 +5,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
+import dev.anachron.picture.figure.Series;
 import dev.anachron.spi.Spelling;
 
 import java.util.List;
@@ -20,15 +21,34 @@ public final class OverTime {
         return atNanos / (double) SimTime.SECOND;
     }
 
+    /** The place of a value at an instant. */
+    public static Series.Vertex at(long atNanos, double y) {
+        return new Series.Vertex(seconds(atNanos), y);
+    }
+
+    /** The stretch of a lane between two instants. */
+    public static Series.Span span(int lane, long fromNanos, long toNanos, String label) {
+        return new Series.Span(lane, seconds(fromNanos), seconds(toNanos), label);
+    }
+
+    /** The end of the axis, which has a length even if the run has none. */
+    public static long endNanos(Run run) {
+        return Math.max(run.simulatedNanos(), SimTime.MILLI);
+    }
+
+    /** A chart of the whole run, in front of its faults. */
+    public static Figure figure(Run run, Figure.Heading heading, Axis y, List<Series> series) {
+        return new Figure(heading, axis(run), y, series, bands(run), List.of());
+    }
+
     /** From the start of the run to its end. */
     public static Axis.Numbers axis(Run run) {
-        long end = Math.max(run.simulatedNanos(), SimTime.MILLI);
-        return new Axis.Numbers(Axis.Numbers.TIME, "s", Scale.LINEAR, 0, seconds(end));
+        return new Axis.Numbers(Axis.Numbers.TIME, "s", Scale.LINEAR, 0, seconds(endNanos(run)));
     }
 
     /** A band for each fault, cut off at the end of the run. */
     public static List<Figure.Band> bands(Run run) {
-        long end = Math.max(run.simulatedNanos(), SimTime.MILLI);
+        long end = endNanos(run);
         return run.faults().stream()
                 .filter(fault -> fault.atNanos() <= end)
                 .map(fault -> new Figure.Band(

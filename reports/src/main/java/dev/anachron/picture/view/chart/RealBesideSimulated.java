@@ -62,22 +62,20 @@ public enum RealBesideSimulated {
         String sides = variant.server() + " beside " + variant.simulated().size()
                 + " simulated seeds, in windows of "
                 + SimTime.span(Windows.of(first).lengthNanos());
-        return Optional.of(new Figure(
+        return Optional.of(OverTime.figure(
+                first,
                 new Figure.Heading(
                         title + " · " + variant.name(),
                         sides,
                         title + " over time: " + sides + ".",
                         ""),
-                OverTime.axis(first),
                 this == LATENCY
                         ? new Axis.Numbers(label, unit, Scale.LOG, heights[0] / 2, 2 * top)
                         : new Axis.Numbers(label, unit, Scale.LINEAR, 0, top),
                 List.of(
                         new Series.Ways("", Role.FAINT, Series.Pen.FULL, ranges(simulated)),
                         new Series.Points("simulated seeds", Role.FAINT, Shape.SQUARE, simulated),
-                        new Series.Points("real", Role.FIRST, Shape.CIRCLE, real)),
-                OverTime.bands(first),
-                List.of()));
+                        new Series.Points("real", Role.FIRST, Shape.CIRCLE, real))));
     }
 
     private List<Series.Point> points(List<RunSample> runs) {

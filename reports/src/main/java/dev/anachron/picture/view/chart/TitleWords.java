@@ -3,18 +3,12 @@ package dev.anachron.picture.view.chart;
 import dev.anachron.base.Digits;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.report.Judged;
 
 import java.util.List;
 
-/** Counts, shares and lists in the titles of charts. */
+/** Shares and lists in the titles of charts. */
 public final class TitleWords {
     private TitleWords() {}
-
-    /** {@code 1 read}, {@code 4,000 reads}. */
-    public static String count(long count, String noun) {
-        return Digits.grouped(count) + " " + noun + (count == 1 ? "" : "s");
-    }
 
     /** {@code 3.6%}, {@code 38%}. */
     public static String percent(double percent) {
@@ -29,6 +23,11 @@ public final class TitleWords {
                 : String.join(", ", parts.subList(0, last)) + " and " + parts.get(last);
     }
 
+    /** Both parts, with the separator only if neither is empty. */
+    public static String joined(String first, String separator, String second) {
+        return first + (first.isEmpty() || second.isEmpty() ? "" : separator) + second;
+    }
+
     /** An outcome in a legend. Files keep Jepsen's names. */
     public static String outcome(Outcome outcome) {
         return switch (outcome) {
@@ -36,13 +35,6 @@ public final class TitleWords {
             case FAIL -> "failed";
             case INFO -> "timed out or given up";
         };
-    }
-
-    /** The texts around a chart of one variant, whose title is its finding. */
-    public static Figure.Heading heading(
-            Chart chart, Judged judged, String finding, String details, String notice) {
-        String subject = chart.title() + " · " + judged.variant().name();
-        return heading(subject, finding, details, notice);
     }
 
     static Figure.Heading heading(String subject, String finding, String details, String notice) {

@@ -11,7 +11,9 @@ import dev.anachron.picture.view.chart.Quantiles.Sample;
 import dev.anachron.report.Report;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** A chart with a lane for each variant, in which lines reach from a median to p99. */
@@ -22,17 +24,13 @@ public final class VariantRows {
     private static final int LONGEST_NAME = 40;
 
     private final List<Series> series = new ArrayList<>();
-    private final List<Series> keys = new ArrayList<>();
-    private final List<String> keyNames = new ArrayList<>();
+    private final Map<String, Series> keys = new LinkedHashMap<>();
     private long leastNanos = Long.MAX_VALUE;
     private long mostNanos;
 
     /** Adds an entry to the legend, unless it is there. */
     public void key(Series key) {
-        if (!keyNames.contains(key.name())) {
-            keyNames.add(key.name());
-            keys.add(key);
-        }
+        keys.putIfAbsent(key.name(), key);
     }
 
     /** Adds a line from the median to p99 at this height of the lanes. */
@@ -96,8 +94,6 @@ public final class VariantRows {
                 TitleWords.heading(subject, finding, details, ""),
                 Durations.axis(measured, least, least, mostNanos),
                 new Axis.Lanes("", names),
-                Stream.concat(keys.stream(), series.stream()).toList(),
-                List.of(),
-                List.of());
+                Stream.concat(keys.values().stream(), series.stream()).toList());
     }
 }

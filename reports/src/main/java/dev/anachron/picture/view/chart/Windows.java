@@ -1,8 +1,8 @@
 package dev.anachron.picture.view.chart;
 
-import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.layout.TimeScale;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +20,8 @@ public record Windows(long lengthNanos, long endNanos) {
 
     /** At most {@value #MOST} windows, so that each is visible. */
     public static Windows of(Run run) {
-        long end = Math.max(run.simulatedNanos(), SimTime.MILLI);
-        long length = 1;
-        for (int digit = 0; length * MOST < end; digit = (digit + 1) % 3) {
-            length = digit == 1 ? length / 2 * 5 : length * 2;
-        }
-        return new Windows(length, end);
+        long end = OverTime.endNanos(run);
+        return new Windows(TimeScale.roundNanos(1, length -> length * MOST >= end), end);
     }
 
     public int count() {
@@ -52,10 +48,9 @@ public record Windows(long lengthNanos, long endNanos) {
     public List<Series.Vertex> steps(IntToDoubleFunction height) {
         List<Series.Vertex> steps = new ArrayList<>();
         for (int window = 0; window < count(); window++) {
-            double x = OverTime.seconds(fromNanos(window));
-            steps.add(new Series.Vertex(x, height.applyAsDouble(window)));
+            steps.add(OverTime.at(fromNanos(window), height.applyAsDouble(window)));
         }
-        steps.add(new Series.Vertex(OverTime.seconds(endNanos), height.applyAsDouble(count() - 1)));
+        steps.add(OverTime.at(endNanos, height.applyAsDouble(count() - 1)));
         return steps;
     }
 }

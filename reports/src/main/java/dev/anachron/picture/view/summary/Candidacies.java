@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.base.Interval;
 import dev.anachron.player.Film;
 import dev.anachron.player.NodeStates;
 import dev.anachron.spi.RoleKind;
@@ -9,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The times in which a node asked for votes. */
-record Candidacies(List<Span> spans) {
-    record Span(long fromNanos, long toNanos) {}
+final class Candidacies {
+    private Candidacies() {}
 
     /** None if the film leaves out a part of the run, in which the role may have changed. */
-    static Candidacies of(Film film, int party) {
-        List<Span> spans = new ArrayList<>();
+    static List<Interval> of(Film film, int party) {
+        List<Interval> spans = new ArrayList<>();
         boolean whole =
                 film.windows().size() == 1 && film.windows().get(0).toNanos() >= film.endNanos();
         for (NodeStates.Steps steps :
@@ -23,10 +24,10 @@ record Candidacies(List<Span> spans) {
                 add(film, steps, spans);
             }
         }
-        return new Candidacies(List.copyOf(spans));
+        return spans;
     }
 
-    private static void add(Film film, NodeStates.Steps steps, List<Span> spans) {
+    private static void add(Film film, NodeStates.Steps steps, List<Interval> spans) {
         long fromNanos = 0;
         for (int i = 0; i < steps.at().size(); i++) {
             fromNanos += steps.at().get(i);
@@ -36,7 +37,7 @@ record Candidacies(List<Span> spans) {
             RoleKind kind =
                     word < 0 ? RoleKind.OTHER : RoleKind.valueOf(film.words().get(word));
             if (kind == RoleKind.CANDIDATE || kind == RoleKind.PRE_CANDIDATE) {
-                spans.add(new Span(fromNanos, toNanos));
+                spans.add(new Interval(fromNanos, toNanos));
             }
         }
     }

@@ -4,6 +4,7 @@ import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.NodeStates;
 import dev.anachron.trace.States;
@@ -91,10 +92,11 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
         String read = assignments(actions, kind -> !kind.writes());
         String written = assignments(actions, kind -> kind == Action.Kind.WRITE);
         String appended = assignments(actions, kind -> kind == Action.Kind.APPEND);
-        String changes = joined(
+        String changes = TitleWords.joined(
                 written.isEmpty() ? "" : "writes " + written,
+                ", ",
                 appended.isEmpty() ? "" : "appends " + appended);
-        String both = joined(read.isEmpty() ? "" : "sees " + read, changes);
+        String both = TitleWords.joined(read.isEmpty() ? "" : "sees " + read, ", ", changes);
         return both.isEmpty()
                 ? List.of("does nothing")
                 : List.of(both, changes.isEmpty() ? read : changes);
@@ -105,10 +107,6 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
                 .filter(action -> wanted.test(action.kind()))
                 .map(action -> action.assignment().text())
                 .collect(Collectors.joining(" "));
-    }
-
-    private static String joined(String first, String second) {
-        return first + (first.isEmpty() || second.isEmpty() ? "" : ", ") + second;
     }
 
     private static String verb(DrawnOperation call) {

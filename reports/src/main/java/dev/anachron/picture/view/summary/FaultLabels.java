@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.player.Film;
 import dev.anachron.spi.Spelling;
@@ -80,15 +81,9 @@ final class FaultLabels {
     /** {@code 4 s}, {@code 1.5 s}, {@code 14 ms}. */
     static String span(long nanos) {
         if (nanos >= SimTime.SECOND) {
-            return seconds(nanos) + " s";
+            return Digits.plain(Math.round(nanos / 1e8) / 10.0, 1) + " s";
         }
         long millis = Math.round(nanos / 1e6);
         return millis == 0 ? "less than 1 ms" : millis + " ms";
-    }
-
-    /** {@code 4}, {@code 1.5}. */
-    static String seconds(long nanos) {
-        long tenths = Math.round(nanos / 1e8);
-        return tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10);
     }
 }

@@ -29,8 +29,6 @@ record KeyEvents(
     /** A message slower than this gets a panel for its start. */
     private static final long SLOW_NANOS = 10_000_000;
 
-    private static final long WORK_NANOS = 1_000_000;
-
     /** So few operations are a story themselves. */
     private static final int FEW = 6;
 
@@ -119,7 +117,7 @@ record KeyEvents(
      */
     private static boolean brought(DrawnMessage message, long atNanos) {
         long ago = atNanos - message.endedNanos();
-        return !message.lost() && ago >= 0 && ago <= WORK_NANOS;
+        return !message.lost() && ago >= 0 && ago <= ValuePropagation.WORK_NANOS;
     }
 
     /** A slow message between nodes that arrived at this moment. */

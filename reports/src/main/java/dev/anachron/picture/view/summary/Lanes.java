@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The lines of the picture from top to bottom: the client with the wrong answer and the node that
@@ -88,8 +89,7 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
                 .boxed()
                 .toList();
         long room = NODES_AT_MOST
-                - IntStream.concat(
-                                order.stream().mapToInt(i -> i), last.stream().mapToInt(i -> i))
+                - Stream.concat(order.stream(), last.stream())
                         .filter(party -> !records.isClient(party))
                         .count();
         told.addAll(order);

@@ -10,7 +10,6 @@ import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnMessage;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
-import dev.anachron.player.Film;
 
 import java.util.List;
 import java.util.Optional;
@@ -89,8 +88,11 @@ final class MessageArrows {
         return keyEvents.idleNanos() >= 0
                 && since >= 0
                 && since <= Panels.BUSY
-                && !records.isClient(message.from())
-                && !records.isClient(message.to());
+                && betweenNodes(message);
+    }
+
+    private boolean betweenNodes(DrawnMessage message) {
+        return !records.isClient(message.from()) && !records.isClient(message.to());
     }
 
     /** The value that a message brought, if it matters in the story. */
@@ -118,10 +120,8 @@ final class MessageArrows {
     /** Whether it decided an election that is shown. */
     private boolean elects(DrawnMessage message) {
         return records.film().reigns().stream()
-                .map(Film.Reign.class::cast)
                 .filter(reign -> message.from() == reign.party() || message.to() == reign.party())
-                .filter(reign ->
-                        !records.isClient(message.from()) && !records.isClient(message.to()))
+                .filter(reign -> betweenNodes(message))
                 .filter(reign -> axis.panel(reign.fromNanos()) >= 0
                         && axis.panel(reign.fromNanos()) == axis.panel(message.sentNanos()))
                 .anyMatch(reign -> message.sentNanos() < reign.fromNanos()
@@ -131,8 +131,7 @@ final class MessageArrows {
     /** Whether the node that was asked needed it for its answer. */
     private boolean serves(DrawnOperation call, DrawnMessage message) {
         int node = call.servedBy();
-        boolean nodes = !records.isClient(message.from()) && !records.isClient(message.to());
-        if (!nodes || (message.from() != node && message.to() != node)) {
+        if (!betweenNodes(message) || (message.from() != node && message.to() != node)) {
             return false;
         }
         long asked = time(call.client(), node, call, true);
@@ -221,7 +220,7 @@ final class MessageArrows {
         call.ifPresent(one -> label(one, message, wrong, line));
         if (!brought.isEmpty() && call.isEmpty() && (end >= 0 || next >= 0)) {
             canvas.label(
-                    Styles.BOLD.and(Styles.ON_GROUND),
+                    Styles.NOTE,
                     Anchor.MIDDLE,
                     line.middle().x(),
                     line.middle().y() + 4.5,
@@ -255,9 +254,7 @@ final class MessageArrows {
         }
         double left = axis.left().get(Math.max(0, axis.panel(message.sentNanos())));
         canvas.label(
-                wrong
-                        ? Styles.BIG.and(Styles.ERROR).and(Styles.ON_GROUND)
-                        : Styles.BOLD.and(Styles.ON_GROUND),
+                wrong ? Styles.BIG.and(Styles.ERROR).and(Styles.ON_GROUND) : Styles.NOTE,
                 Anchor.MIDDLE,
                 line.middle().x(),
                 line.middle().y() + 4.5,

@@ -1,10 +1,11 @@
 package dev.anachron.picture.view.summary;
 
+import static dev.anachron.base.SimTime.MILLI;
+
 import dev.anachron.picture.view.summary.FilmRecords.DrawnMessage;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.picture.view.summary.PictureSubject.Feat;
 import dev.anachron.player.Film;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,8 +15,6 @@ import java.util.stream.Stream;
 /** Chooses the few moments that tell a story. The picture omits the time between them. */
 final class Panels {
     static final int AT_MOST = 4;
-
-    private static final long MILLI = 1_000_000;
 
     /** Moments closer than this always share a panel. */
     private static final long NEAR = MILLI;
@@ -222,22 +221,11 @@ final class Panels {
         long from = call.invokedNanos();
         long to = call.returnedNanos();
         List<String> who = call.isTransaction() ? List.of(records.name(call.client())) : List.of();
-        if (subject.wrong() < 0
-                && call.id() == subject.missed()
-                && call.ok()) { // its time is the subject
-            parts.add(new Part(
-                    from,
-                    to,
-                    weight,
-                    captions.of(call),
-                    captions.place(call) + " in " + FaultLabels.span(to - from),
-                    cry,
-                    who));
-            return;
-        }
-        if (to - from <= LONG) {
-            parts.add(
-                    new Part(from, to, weight, captions.of(call), captions.place(call), cry, who));
+        boolean timeIsSubject = subject.wrong() < 0 && call.id() == subject.missed() && call.ok();
+        if (timeIsSubject || to - from <= LONG) {
+            String place = captions.place(call)
+                    + (timeIsSubject ? " in " + FaultLabels.span(to - from) : "");
+            parts.add(new Part(from, to, weight, captions.of(call), place, cry, who));
             return;
         }
         boolean waits = call.locks();

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.base.Counts;
+
 import java.util.List;
 
 /**
@@ -115,11 +117,9 @@ public record PictureSubject(
         /** The number with its noun; {@code additions} if all these errors are about additions. */
         String count(long number, boolean additions) {
             if (additions && (this == LOST || this == LATE)) {
-                return number
-                        + (this == LOST ? " lost" : " late")
-                        + (number == 1 ? " addition" : " additions");
+                return Counts.of(number, this == LOST ? "lost addition" : "late addition");
             }
-            return number + " " + counted(number);
+            return Counts.of(number, one, many);
         }
 
         /** {@code old answers}; {@code old answer} if the number is 1. */

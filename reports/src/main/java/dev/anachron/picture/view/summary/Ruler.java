@@ -19,7 +19,7 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
     /** The greatest distance of a name from its fault. */
     private static final double NAME_REACH = 160;
 
-    private static final double FAULT_Y = 18;
+    static final double FAULT_Y = 18;
 
     /** Marks closer than this are drawn as one. */
     private static final double NEAR = 2;
@@ -34,12 +34,13 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
         return scale().x(nanos);
     }
 
-    void drawFault(Film.Fault fault, double y) {
+    /** Draws a fault, with the first of these labels that fits above it. */
+    void drawFault(Film.Fault fault, double y, String... labels) {
         double from = x(fault.atNanos());
-        drawStripes(
-                canvas,
-                Segment.level(from, Math.max(from + 4, x(fault.untilNanos())), y),
-                fault.what());
+        double to = Math.max(from + 4, x(fault.untilNanos()));
+        drawStripes(canvas, Segment.level(from, to, y), fault.what());
+        String label = Styles.fitting(List.of(labels), to - from);
+        canvas.text(Styles.NOTE, Anchor.MIDDLE, (from + to) / 2, y - 7, label);
     }
 
     /** The sign for a fault. */
@@ -68,11 +69,13 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
         canvas.line(Styles.GRID, Segment.level(left, right, y));
     }
 
-    /** Draws the ends of operations, which are in the order of time. */
+    /** Draws the ends of operations. */
     void drawMarks(Style style, List<DrawnOperation> calls, double y) {
         List<Segment> marks = new ArrayList<>();
-        for (DrawnOperation call : calls) {
-            double x = x(call.returnedNanos());
+        long[] ends =
+                calls.stream().mapToLong(DrawnOperation::returnedNanos).sorted().toArray();
+        for (long end : ends) {
+            double x = x(end);
             boolean joins = !marks.isEmpty() && x - marks.get(marks.size() - 1).endX() <= NEAR;
             marks.add(Segment.level(joins ? marks.remove(marks.size() - 1).x() : x, x + 1, y));
         }
@@ -83,14 +86,8 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
         for (long at : scale().ticks(TICKS)) {
             Anchor anchor =
                     at == 0 ? Anchor.START : x(at) > right - 20 ? Anchor.END : Anchor.MIDDLE;
-            canvas.label(
-                    Styles.MUTED,
-                    anchor,
-                    x(at),
-                    y,
-                    Label.Reach.NONE,
-                    at == 0 ? "0" : scale().label(at, TICKS),
-                    "");
+            canvas.optionalText(
+                    Styles.MUTED, anchor, x(at), y, at == 0 ? "0" : scale().label(at, TICKS));
         }
     }
 }

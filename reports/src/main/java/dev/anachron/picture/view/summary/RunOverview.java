@@ -1,13 +1,14 @@
 package dev.anachron.picture.view.summary;
 
 import dev.anachron.base.Digits;
+import dev.anachron.base.Interval;
 import dev.anachron.picture.layout.Canvas;
-import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Lettering;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.picture.view.summary.PictureSubject.Silence;
@@ -30,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunOverview {
 
-    private static final double FAULT_Y = 18;
     private static final int CLIENTS_AT_MOST = 3;
     private static final int NODES_AT_MOST = 7;
 
@@ -67,9 +67,9 @@ final class RunOverview {
         List<Integer> clients = clients();
         List<Integer> nodes = nodes();
         this.cut = cut();
-        Set<Integer> beyond = beyond(clients, nodes);
         this.shown = Stream.concat(clients.stream(), nodes.stream()).toList();
-        double next = others().isEmpty() ? 20 : FAULT_Y + 10 + step / 2;
+        Set<Integer> beyond = beyond(shown);
+        double next = others().isEmpty() ? 20 : Ruler.FAULT_Y + 10 + step / 2;
         for (int party : ordered(clients, nodes, beyond, false)) {
             y.put(party, next);
             next += step;
@@ -137,7 +137,7 @@ final class RunOverview {
         Silence longest = longest();
         return longest == null
                 ? records.film().endNanos() / 2
-                : longest.fromNanos() + (longest.toNanos() - longest.fromNanos()) / 2;
+                : longest.fromNanos() + longest.nanos() / 2;
     }
 
     private @Nullable Silence longest() {
@@ -160,12 +160,11 @@ final class RunOverview {
     }
 
     /** The parties that the first client, or the first node, could not reach. */
-    private Set<Integer> beyond(List<Integer> clients, List<Integer> nodes) {
+    private Set<Integer> beyond(List<Integer> all) {
         Set<Integer> beyond = new LinkedHashSet<>();
         if (cut == null) {
             return beyond;
         }
-        List<Integer> all = Stream.concat(clients.stream(), nodes.stream()).toList();
         for (NodeStates.Grip grip : records.film().interior().grips()) {
             if (!records.film().faults().get(grip.fault()).equals(cut)) {
                 continue;
@@ -206,15 +205,10 @@ final class RunOverview {
                     && queue.node().equals(records.name(party))) {
                 drawQueue(queue, at);
             } else {
-                Candidacies.of(records.film(), party)
-                        .spans()
-                        .forEach(bid -> drawBar(
-                                Styles.HAS,
-                                Styles.MUTED,
-                                bid.fromNanos(),
-                                bid.toNanos(),
-                                at,
-                                List.of("asks for votes")));
+                for (Interval bid : Candidacies.of(records.film(), party)) {
+                    Segment bar = bar(bid.fromNanos(), bid.toNanos(), 1, at);
+                    drawBar(Styles.HAS, Styles.MUTED, bar, List.of("asks for votes"));
+                }
                 drawReigns(party, at);
             }
         });
@@ -222,11 +216,12 @@ final class RunOverview {
             if (FaultLabels.stops(fault)) {
                 fault.parties().stream()
                         .filter(y::containsKey)
-                        .forEach(party -> drawStop(fault, y.getOrDefault(party, 0.0)));
+                        .forEach(party -> ruler.drawFault(
+                                fault, y.getOrDefault(party, 0.0), FaultLabels.state(fault)));
             }
         }
         if (cut != null && !Double.isNaN(cutY)) {
-            drawFault(cut, cutY, FaultLabels.text(records.film(), cut));
+            ruler.drawFault(cut, cutY, FaultLabels.text(records.film(), cut));
         }
         ruler.drawAxis(bottom + 15);
     }
@@ -234,12 +229,12 @@ final class RunOverview {
     private void drawAnswers(int party, double at) {
         List<DrawnOperation> own = records.calls().stream()
                 .filter(one -> one.client() == party && one.ok())
-                .sorted(Comparator.comparing(DrawnOperation::returnedNanos))
                 .toList();
         ruler.drawMarks(Styles.ANSWERS, own, at);
         for (Silence silence : subject.silences()) {
             if (silence.client().equals(records.name(party))) {
-                drawSilence(silence, at);
+                Segment bar = bar(silence.fromNanos(), silence.toNanos(), 0, at);
+                drawBar(Styles.WRONG, Styles.INVERSE, bar, texts(silence));
             }
         }
     }
@@ -258,38 +253,13 @@ final class RunOverview {
         }
         area.add(new Position(x, ground));
         canvas.add(new Mark.Polyline(Styles.QUEUE, area, true));
-        canvas.label(
-                Styles.BOLD.and(Styles.ON_GROUND),
-                Anchor.START,
-                left + 6,
-                at + 4.5,
-                Label.Reach.NONE,
-                "its queue: up to " + Digits.grouped(most) + " requests");
-    }
-
-    private void drawSilence(Silence silence, double at) {
-        double from = ruler.x(silence.fromNanos());
-        double to = ruler.x(silence.toNanos());
-        canvas.box(Styles.WRONG, new Box(from, at - half, to - from, 2 * half), "");
-        List<String> texts = texts(silence);
-        canvas.text(
-                Styles.BOLD.and(Styles.ON_DARK),
-                Anchor.MIDDLE,
-                (from + to) / 2,
-                at + 4.5,
-                fitting(texts, to - from));
+        String text = "its queue: up to " + Digits.grouped(most) + " requests";
+        canvas.text(Styles.NOTE, Anchor.START, left + 6, at + 4.5, text);
     }
 
     private static List<String> texts(Silence silence) {
         String span = FaultLabels.span(silence.nanos());
         return List.of("no answer for " + span, "no answer", span);
-    }
-
-    private static String fitting(List<String> texts, double room) {
-        return texts.stream()
-                .filter(text -> Styles.BOLD.width(text) + 8 < room)
-                .findFirst()
-                .orElse("");
     }
 
     private void drawReigns(int party, double at) {
@@ -303,54 +273,28 @@ final class RunOverview {
             List<String> texts = subject.kind() == PictureSubject.Kind.ELECTIONS
                     ? List.of("leader no. " + (i + 1), "no. " + (i + 1), Integer.toString(i + 1))
                     : List.of("leads");
-            drawBar(
-                    Styles.LEADS,
-                    Styles.BOLD.and(Styles.ON_DARK),
-                    reign.fromNanos(),
-                    outvoted,
-                    at,
-                    texts);
+            drawBar(Styles.LEADS, Styles.INVERSE, bar(reign.fromNanos(), outvoted, 1, at), texts);
             if (outvoted < reign.toNanos()) {
                 drawBar(
                         Styles.BELIEVES,
                         Styles.BOLD.and(Styles.ON_LIGHT),
-                        outvoted,
-                        reign.toNanos(),
-                        at,
+                        bar(outvoted, reign.toNanos(), 1, at),
                         List.of("believes it leads"));
             }
         }
     }
 
-    private void drawBar(
-            Style style,
-            Lettering font,
-            long fromNanos,
-            long toNanos,
-            double at,
-            List<String> texts) {
+    /** The middle line of a bar. */
+    private Segment bar(long fromNanos, long toNanos, double leastWidth, double at) {
         double from = ruler.x(fromNanos);
-        double to = Math.max(from + 1, ruler.x(toNanos));
-        canvas.box(style, new Box(from, at - half, to - from, 2 * half), "");
-        canvas.text(font, Anchor.MIDDLE, (from + to) / 2, at + 4.5, fitting(texts, to - from));
+        return Segment.level(from, Math.max(from + leastWidth, ruler.x(toNanos)), at);
     }
 
-    private void drawStop(Film.Fault fault, double at) {
-        drawFault(fault, at, FaultLabels.state(fault));
-    }
-
-    private void drawFault(Film.Fault fault, double at, String label) {
-        double from = ruler.x(fault.atNanos());
-        double to = Math.max(from + 4, ruler.x(fault.untilNanos()));
-        ruler.drawFault(fault, at);
-        if (Styles.BOLD.width(label) + 8 < to - from) {
-            canvas.text(
-                    Styles.BOLD.and(Styles.ON_GROUND),
-                    Anchor.MIDDLE,
-                    (from + to) / 2,
-                    at - 7,
-                    label);
-        }
+    private void drawBar(Style style, Lettering font, Segment bar, List<String> texts) {
+        double length = bar.endX() - bar.x();
+        canvas.box(style, new Box(bar.x(), bar.y() - half, length, 2 * half), "");
+        String text = Styles.fitting(texts, length);
+        canvas.text(font, Anchor.MIDDLE, bar.middle().x(), bar.y() + 4.5, text);
     }
 
     /** The whole picture in a few words. */

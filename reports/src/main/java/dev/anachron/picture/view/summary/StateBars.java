@@ -98,7 +98,7 @@ final class StateBars {
     private void drawCuts(int panel) {
         Panel one = axis.panels().get(panel);
         for (Film.Fault fault : lanes.cuts()) {
-            if (fault.atNanos() < one.toNanos() && fault.untilNanos() > one.fromNanos()) {
+            if (acts(fault, one.fromNanos(), one.toNanos())) {
                 double from = axis.x(panel, fault.atNanos());
                 Ruler.drawStripes(
                         canvas,
@@ -131,9 +131,8 @@ final class StateBars {
     /** Draws the times in which a party is down or paused. */
     private void drawStops(int panel, int party) {
         Panel one = axis.panels().get(panel);
-        for (Film.Fault fault : records.film().faults()) {
-            boolean meets = fault.atNanos() < one.toNanos() && fault.untilNanos() > one.fromNanos();
-            if (FaultLabels.stops(fault) && meets && fault.parties().contains(party)) {
+        for (Film.Fault fault : stops(party)) {
+            if (acts(fault, one.fromNanos(), one.toNanos())) {
                 double from = axis.x(panel, fault.atNanos());
                 double to = axis.x(panel, fault.untilNanos());
                 Ruler.drawStripes(canvas, Segment.level(from, to, lanes.of(party)), "");
@@ -141,11 +140,7 @@ final class StateBars {
                 String word = FaultLabels.state(fault);
                 if (to - from > Styles.BOLD.width(word)) {
                     canvas.text(
-                            Styles.BOLD.and(Styles.ON_GROUND),
-                            Anchor.MIDDLE,
-                            (from + to) / 2,
-                            lanes.of(party) - 8,
-                            word);
+                            Styles.NOTE, Anchor.MIDDLE, (from + to) / 2, lanes.of(party) - 8, word);
                 }
             }
         }
@@ -159,9 +154,7 @@ final class StateBars {
                 .filter(one -> axis.panel(one.returnedNanos()) == panel)
                 .limit(1)
                 .forEach(one -> canvas.text(
-                        waited
-                                ? Styles.BOLD.and(Styles.ERROR).and(Styles.ON_GROUND)
-                                : Styles.BOLD.and(Styles.ON_GROUND),
+                        waited ? Styles.ERROR_NOTE : Styles.NOTE,
                         Anchor.MIDDLE,
                         axis.left().get(panel) + axis.width() / 2,
                         lanes.of(party) + 4.5,
@@ -216,10 +209,7 @@ final class StateBars {
                     : call.ok() ? Captions.seen(call) : List.of("no answer");
             Lettering style = wrong ? Styles.BOLD.and(Styles.ERROR) : Styles.BOLD;
             double y = lanes.of(party) + 4.5;
-            String inside = words.stream()
-                    .filter(text -> Styles.BOLD.width(text) + 8 < to - from)
-                    .findFirst()
-                    .orElse("");
+            String inside = Styles.fitting(words, to - from);
             if (!inside.isEmpty()) {
                 canvas.text(style.and(Styles.ON_LIGHT), Anchor.MIDDLE, (from + to) / 2, y, inside);
                 continue;
@@ -227,15 +217,12 @@ final class StateBars {
             double right = axis.left().get(panel) + axis.width() - to;
             double left = from - axis.left().get(panel);
             boolean after = right >= left;
-            words.stream()
-                    .filter(text -> Styles.BOLD.width(text) + 8 < Math.max(left, right))
-                    .findFirst()
-                    .ifPresent(text -> canvas.text(
-                            style.and(Styles.ON_GROUND),
-                            after ? Anchor.START : Anchor.END,
-                            after ? to + 5 : from - 5,
-                            y,
-                            text));
+            canvas.text(
+                    style.and(Styles.ON_GROUND),
+                    after ? Anchor.START : Anchor.END,
+                    after ? to + 5 : from - 5,
+                    y,
+                    Styles.fitting(words, Math.max(left, right)));
         }
     }
 
@@ -248,11 +235,7 @@ final class StateBars {
                 cuts.addAll(List.of(reign.fromNanos(), reign.toNanos(), reign.outvotedNanos()));
             }
         }
-        for (Film.Fault fault : records.film().faults()) {
-            if (FaultLabels.stops(fault) && fault.parties().contains(party)) {
-                cuts.addAll(List.of(fault.atNanos(), fault.untilNanos()));
-            }
-        }
+        stops(party).forEach(fault -> cuts.addAll(List.of(fault.atNanos(), fault.untilNanos())));
         for (Film.Tenure tenure : records.film().tenures()) {
             if (tenure.party() == party) {
                 cuts.addAll(List.of(tenure.fromNanos(), tenure.toNanos()));
@@ -353,10 +336,17 @@ final class StateBars {
     }
 
     private boolean isStopped(int party, long fromNanos, long toNanos) {
+        return stops(party).stream().anyMatch(fault -> acts(fault, fromNanos, toNanos));
+    }
+
+    private List<Film.Fault> stops(int party) {
         return records.film().faults().stream()
-                .filter(FaultLabels::stops)
-                .filter(one -> one.parties().contains(party))
-                .anyMatch(one -> one.atNanos() < toNanos && one.untilNanos() > fromNanos);
+                .filter(fault -> FaultLabels.stops(fault) && fault.parties().contains(party))
+                .toList();
+    }
+
+    private static boolean acts(Film.Fault fault, long fromNanos, long toNanos) {
+        return fault.atNanos() < toNanos && fault.untilNanos() > fromNanos;
     }
 
     /**

@@ -105,22 +105,18 @@ final class Strip {
     /** Draws a small picture without text: faults above answers. */
     void drawBare() {
         records.film().faults().forEach(fault -> ruler.drawFault(fault, 4));
-        drawMarks(records.calls().stream().filter(this::mine).toList(), BARE);
+        drawMarks(BARE);
     }
 
-    private boolean mine(DrawnOperation call) {
-        return clients.contains(call.client());
-    }
-
-    private List<DrawnOperation> drawMarks(List<DrawnOperation> own, double bottom) {
+    private List<DrawnOperation> drawMarks(double bottom) {
         ruler.drawLine(bottom);
-        List<DrawnOperation> ordered = own.stream()
-                .sorted(Comparator.comparing(DrawnOperation::returnedNanos))
+        List<DrawnOperation> own = records.calls().stream()
+                .filter(call -> clients.contains(call.client()))
                 .toList();
         List<DrawnOperation> good =
-                ordered.stream().filter(one -> one.ok() && !wrong(one)).toList();
+                own.stream().filter(one -> one.ok() && !wrong(one)).toList();
         ruler.drawMarks(Styles.ANSWERS, good, bottom - TALL / 4);
-        List<DrawnOperation> wrong = ordered.stream().filter(this::wrong).toList();
+        List<DrawnOperation> wrong = own.stream().filter(this::wrong).toList();
         ruler.drawMarks(Styles.WRONG, wrong, bottom - TALL / 2);
         return wrong;
     }
@@ -141,8 +137,7 @@ final class Strip {
             canvas.text(
                     Styles.MUTED, Anchor.START, Styles.BIG.width(fitting) + 6, bottom - 4, told);
         }
-        List<DrawnOperation> wrong =
-                drawMarks(records.calls().stream().filter(this::mine).toList(), bottom);
+        List<DrawnOperation> wrong = drawMarks(bottom);
         if (!wrong.isEmpty()) {
             drawCount(wrong, bottom);
         }
@@ -184,7 +179,7 @@ final class Strip {
         canvas.box(Styles.WRONG, new Box(from, bottom - TALL, to - from, TALL), "");
         double middle = inside ? (from + to) / 2 : to + half > right ? from - half : to + half;
         canvas.text(
-                inside ? Styles.BOLD.and(Styles.ON_DARK) : Styles.BOLD.and(Styles.ERROR),
+                inside ? Styles.INVERSE : Styles.BOLD.and(Styles.ERROR),
                 Anchor.MIDDLE,
                 middle,
                 bottom - 4.5,

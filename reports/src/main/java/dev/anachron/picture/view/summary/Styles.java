@@ -3,6 +3,8 @@ package dev.anachron.picture.view.summary;
 import dev.anachron.picture.model.Lettering;
 import dev.anachron.picture.model.Style.Classes;
 
+import java.util.List;
+
 /** The classes of {@code .scene} in the page's style sheet. */
 final class Styles {
     static final Classes WIDE = new Classes("scene wide");
@@ -41,5 +43,21 @@ final class Styles {
     static final Classes ON_LIGHT = new Classes("over");
     static final Classes ON_GROUND = new Classes("halo");
 
+    /** A text on the ground, and one about an error. */
+    static final Lettering NOTE = BOLD.and(ON_GROUND);
+
+    static final Lettering ERROR_NOTE = BOLD.and(ERROR).and(ON_GROUND);
+
+    /** A text on a dark bar. */
+    static final Lettering INVERSE = BOLD.and(ON_DARK);
+
     private Styles() {}
+
+    /** The first of these texts that fits into a bar in bold letters; empty if none does. */
+    static String fitting(List<String> texts, double width) {
+        return texts.stream()
+                .filter(text -> BOLD.width(text) + 8 < width)
+                .findFirst()
+                .orElse("");
+    }
 }

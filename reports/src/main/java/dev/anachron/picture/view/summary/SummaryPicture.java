@@ -2,6 +2,7 @@ package dev.anachron.picture.view.summary;
 
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
+import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
@@ -51,7 +52,10 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
             return width < 500;
         }
 
-        String svg(Canvas canvas, double height, String description) {
+        String svg(Canvas canvas, double height, List<Caption> captions) {
+            String description = captions.stream()
+                    .map(one -> (one.text() + " " + one.wrong()).strip())
+                    .collect(Collectors.joining("; "));
             return Svg.render(canvas.drawing(
                     narrow() ? Styles.NARROW : Styles.WIDE, width, height, "", description));
         }
@@ -92,9 +96,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
                 draw(records, keyEvents, involved, WIDE),
                 draw(records, keyEvents, involved, NARROW),
                 bare,
-                panels.stream()
-                        .map(one -> new Caption(one.caption(), one.wrong()))
-                        .toList());
+                captions(panels));
     }
 
     /** The parties on whose lanes something happens, found by a draft with all lanes. */
@@ -164,7 +166,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
                     bottom + 16,
                     TimeSpan.seconds(panels.get(i).atNanos()));
         }
-        return format.svg(canvas, bottom + 20, label(panels));
+        return format.svg(canvas, bottom + 20, captions(panels));
     }
 
     /** A picture without enlarged moments. */
@@ -177,12 +179,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
             RunOverview course = new RunOverview(records, subject, canvas, left, format.width());
             captions = course.captions();
             course.draw();
-            drawn.add(format.svg(
-                    canvas,
-                    course.bottom() + 20,
-                    captions.stream()
-                            .map(one -> (one.text() + " " + one.wrong()).strip())
-                            .collect(Collectors.joining("; "))));
+            drawn.add(format.svg(canvas, course.bottom() + 20, captions));
         }
         return new SummaryPicture(drawn.get(0), drawn.get(1), bare, captions);
     }
@@ -203,11 +200,10 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
                 canvas.drawing(Styles.BARE, BARE, Strip.BARE, "", "answers over the whole run"));
     }
 
-    private static String label(List<Panel> panels) {
+    private static List<Caption> captions(List<Panel> panels) {
         return panels.stream()
-                .map(one -> (one.caption() + " " + one.wrong()).strip())
-                .reduce((one, next) -> one + "; " + next)
-                .orElse("");
+                .map(one -> new Caption(one.caption(), one.wrong()))
+                .toList();
     }
 
     private static double names(FilmRecords records) {
@@ -240,12 +236,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
             double x = axis.left().get(i) + (narrow ? 2 : 6);
             canvas.add(new Mark.Dots(
                     Styles.NUMBER, Shape.CIRCLE, 20, List.of(new Position(x + 10, top + 15))));
-            canvas.text(
-                    Styles.BOLD.and(Styles.ON_DARK),
-                    Anchor.MIDDLE,
-                    x + 10,
-                    top + 19.5,
-                    Integer.toString(i + 1));
+            canvas.text(Styles.INVERSE, Anchor.MIDDLE, x + 10, top + 19.5, Integer.toString(i + 1));
             if (!narrow) {
                 caption(canvas, panel, x + 26, top + 20, axis.width() - CAPTION);
             }
@@ -266,11 +257,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
                     panel.wrong());
             return;
         }
-        int end = whole.length();
-        while (end > 0 && Styles.BOLD.width(whole.substring(0, end)) > width) {
-            end = whole.lastIndexOf(' ', end - 1);
-        }
-        int cut = end <= 0 ? whole.length() : end;
+        int cut = TextWidth.fitting(whole, Styles.BOLD, width);
         canvas.text(Styles.BOLD, Anchor.START, x, y, whole.substring(0, cut));
         // What does not fit is in the picture, too.
         String below = fits(whole.substring(cut).strip(), panel, width)
@@ -330,13 +317,10 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
 
     /** The time of the error. */
     private static long moment(KeyEvents keyEvents) {
-        return keyEvents.subject().feats().isEmpty()
+        List<PictureSubject.Feat> feats = keyEvents.subject().feats();
+        return feats.isEmpty()
                 ? keyEvents.wrong().orElse(keyEvents.calls().get(0)).returnedNanos()
-                : keyEvents
-                        .subject()
-                        .feats()
-                        .get(keyEvents.subject().feats().size() - 1)
-                        .atNanos();
+                : feats.get(feats.size() - 1).atNanos();
     }
 
     private static String role(FilmRecords records, KeyEvents keyEvents, int party) {
@@ -397,7 +381,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
             String later =
                     FaultLabels.span(wrong.invokedNanos() - missed.returnedNanos()) + " later";
             canvas.label(
-                    Styles.BOLD.and(Styles.ERROR).and(Styles.ON_GROUND),
+                    Styles.ERROR_NOTE,
                     Anchor.MIDDLE,
                     (x + endX) / 2,
                     (y + endY) / 2 + (lift == 0 ? 4.5 : lift + 1),

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /** Follows the values of one object from node to node. */
 record ValuePropagation(FilmRecords records, String key) {
     /** Nodes need a little time to save what a message brought. */
-    private static final long WORK_NANOS = 1_000_000;
+    static final long WORK_NANOS = 1_000_000;
 
     /** The value that a message brought its receiver from the sender; empty for none. */
     String of(DrawnMessage message) {

@@ -3,25 +3,20 @@ package dev.anachron.picture.view.timeline;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.model.Style;
+import dev.anachron.spi.Spelling;
 
 /** The style of a bar, in the order of drawing. The most important ones are on top. */
 enum BarStyle {
-    LOCK("lock"),
-    READ("read"),
-    WRITE("write"),
-    FAILED("failed"),
-    OPEN("open"),
-    MISSED("missed"),
-    STALE("stale");
-
-    private final String cssClass;
-
-    BarStyle(String cssClass) {
-        this.cssClass = cssClass;
-    }
+    LOCK,
+    READ,
+    WRITE,
+    FAILED,
+    OPEN,
+    MISSED,
+    STALE;
 
     Style.Classes classes() {
-        return new Style.Classes(cssClass);
+        return new Style.Classes(Spelling.of(this));
     }
 
     static BarStyle of(Operation operation, Highlights highlights) {

@@ -7,7 +7,6 @@ import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.layout.Canvas;
-import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.layout.TimeScale;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Mark;
@@ -37,12 +36,7 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
         drawArrow(places, top);
         double y = top;
         for (Map.Entry<NodeId, List<Operation>> lane : lanes.entrySet()) {
-            canvas.text(
-                    Styles.LANE,
-                    Anchor.END,
-                    OperationTimeline.LEFT - 10,
-                    y + 45,
-                    lane.getKey().name());
+            OperationTimeline.drawName(canvas, lane.getKey().name(), y + 45);
             drawLane(lane.getValue(), places);
             y += HEIGHT;
         }
@@ -70,14 +64,12 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
             drawBar(operation, place, colour);
             Pointer.draw(
                     canvas, highlights, operation, new Position(middle, place.y() - BAR / 2 - 4));
-            canvas.label(
+            canvas.optionalText(
                     Styles.VALUE.and(colour),
                     Anchor.MIDDLE,
                     middle,
                     place.y() + BAR / 2 + 13,
-                    Label.Reach.NONE,
-                    value(operation),
-                    "");
+                    value(operation));
         }
     }
 

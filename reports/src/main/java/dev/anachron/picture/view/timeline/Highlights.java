@@ -4,7 +4,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.report.HistoryReport;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +58,4 @@ public record Highlights(
      * @param later the operation that did not see it
      */
     public record Arrow(int earlier, int later) {}
-
-    /** The labelled operations in order. */
-    List<Integer> labelled() {
-        return List.copyOf(labels.keySet());
-    }
 }

@@ -7,7 +7,6 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.Canvas;
-import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.layout.TimeScale;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.model.Anchor;
@@ -140,11 +139,14 @@ public final class OperationTimeline {
         drawLeaders(top);
         drawHolds(locksTop);
         if (focus != null) {
-            double x = scale.x(focus.fromNanos());
-            double width = Math.max(6, scale.x(focus.toNanos()) - x);
             canvas.box(
                     Styles.FOCUS,
-                    new Box(x, lanesTop - 5, width, bottom - lanesTop + 5),
+                    scale.box(
+                            focus.fromNanos(),
+                            focus.toNanos(),
+                            6,
+                            lanesTop - 5,
+                            bottom - lanesTop + 5),
                     "Enlarged below: " + highlights.text(focus));
         }
         if (near) {
@@ -175,12 +177,11 @@ public final class OperationTimeline {
     private void drawFaults(double bottom) {
         for (FaultRows.Placed placed : faults.placed()) {
             FaultReport fault = placed.fault();
-            double x = scale.x(fault.atNanos());
-            double width = Math.max(1.5, scale.x(fault.untilNanos()) - x);
             double y = placed.row() * FAULT_ROW;
             String span = highlights.moment(fault.atNanos()) + " to "
                     + highlights.moment(fault.untilNanos());
-            canvas.box(Styles.FAULT, new Box(x, y, width, bottom - y), fault.what() + ", " + span);
+            Box window = scale.box(fault.atNanos(), fault.untilNanos(), 1.5, y, bottom - y);
+            canvas.box(Styles.FAULT, window, fault.what() + ", " + span);
             canvas.text(Styles.FAULT_LABEL, Anchor.START, placed.labelX(), y + 13, placed.label());
         }
     }
@@ -190,14 +191,14 @@ public final class OperationTimeline {
         for (long tick : scale.ticks(TICKS_AT_MOST)) {
             double x = scale.x(tick);
             lines.add(new Segment(x, top, x, bottom + 4));
-            canvas.label(
+            canvas.optionalText(
                     Styles.TICK,
                     Anchor.MIDDLE,
                     x,
                     bottom + 19,
-                    Label.Reach.NONE,
-                    highlights.timed() ? scale.label(tick, TICKS_AT_MOST) : highlights.moment(tick),
-                    "");
+                    highlights.timed()
+                            ? scale.label(tick, TICKS_AT_MOST)
+                            : highlights.moment(tick));
         }
         canvas.add(new Mark.Lines(Styles.GRID, lines));
     }
@@ -206,33 +207,21 @@ public final class OperationTimeline {
         for (int row = 0; row < leading.size(); row++) {
             String name = leading.get(row).name();
             boolean room = fits(name + " leads", LEFT - 10);
-            canvas.text(
-                    Styles.LANE,
-                    Anchor.END,
-                    LEFT - 10,
-                    top + row * LEADER_ROW + 14,
-                    name + (room ? " leads" : ""));
+            drawName(canvas, name + (room ? " leads" : ""), top + row * LEADER_ROW + 14);
         }
         for (LeaderSpan leader : leaders) {
             double y = top + leading.indexOf(leader.node()) * LEADER_ROW;
-            double x = scale.x(leader.span().fromNanos());
-            double width = Math.max(2, scale.x(leader.span().toNanos()) - x);
+            Box bar = bar(leader.span(), 2, y);
             String text = era + " " + leader.epoch();
             canvas.box(
                     Styles.REIGN,
-                    new Box(x, y + 2, width, LEADER_ROW - 4),
+                    bar,
                     leader.node() + " believes it leads " + text + ", from "
                             + leader.span().text());
             drawOutvoted(leader, y);
-            if (fits(text, width)) {
-                canvas.label(
-                        Styles.REIGN_LABEL,
-                        Anchor.START,
-                        x + 4,
-                        y + 14,
-                        Label.Reach.NONE,
-                        text,
-                        ""); // "believes it leads" may be there
+            if (fits(text, bar.width())) {
+                // "believes it leads" may be there
+                canvas.optionalText(Styles.REIGN_LABEL, Anchor.START, bar.x() + 4, y + 14, text);
             }
         }
     }
@@ -240,21 +229,28 @@ public final class OperationTimeline {
     /** Draws a row for each lock with its holders. */
     private void drawHolds(double top) {
         for (int row = 0; row < locks.size(); row++) {
-            double y = top + row * LEADER_ROW + 14;
-            canvas.text(Styles.LANE, Anchor.END, LEFT - 10, y, locks.get(row));
+            drawName(canvas, locks.get(row), top + row * LEADER_ROW + 14);
         }
         for (HoldSpan hold : holds) {
             double y = top + locks.indexOf(hold.lock()) * LEADER_ROW;
-            double x = scale.x(hold.span().fromNanos());
-            double width = Math.max(2, scale.x(hold.span().toNanos()) - x);
-            canvas.box(Styles.REIGN, new Box(x, y + 2, width, LEADER_ROW - 4), hold.text());
+            Box bar = bar(hold.span(), 2, y);
+            canvas.box(Styles.REIGN, bar, hold.text());
             String name = hold.client().name();
             String full = name + ", token " + hold.token();
-            String label = fits(full, width) ? full : name;
-            if (fits(label, width)) {
-                canvas.text(Styles.REIGN_LABEL, Anchor.START, x + 4, y + 14, label);
+            String label = fits(full, bar.width()) ? full : name;
+            if (fits(label, bar.width())) {
+                canvas.text(Styles.REIGN_LABEL, Anchor.START, bar.x() + 4, y + 14, label);
             }
         }
+    }
+
+    /** Writes the name of a row or lane to the left of it. */
+    static void drawName(Canvas canvas, String name, double y) {
+        canvas.text(Styles.LANE, Anchor.END, LEFT - 10, y, name);
+    }
+
+    private Box bar(TimeSpan span, double leastWidth, double y) {
+        return scale.box(span.fromNanos(), span.toNanos(), leastWidth, y + 2, LEADER_ROW - 4);
     }
 
     private static boolean fits(String label, double width) {
@@ -269,19 +265,18 @@ public final class OperationTimeline {
         if (since >= leader.span().toNanos() || since > scale.span().toNanos()) {
             return;
         }
-        double x = scale.x(since);
-        double width = Math.max(1.5, scale.x(leader.span().toNanos()) - x);
+        Box bar = bar(new TimeSpan(since, leader.span().toNanos()), 1.5, y);
         canvas.box(
                 Styles.OUTVOTED,
-                new Box(x, y + 2, width, LEADER_ROW - 4),
+                bar,
                 leader.node() + " was voted out at " + TimeSpan.seconds(since)
                         + " and did not know it until "
                         + TimeSpan.seconds(leader.span().toNanos()));
-        if (width > 150) {
+        if (bar.width() > 150) {
             canvas.text(
                     Styles.REIGN_LABEL.and(Styles.UNAWARE),
                     Anchor.START,
-                    x + 6,
+                    bar.x() + 6,
                     y + 14,
                     "believes it leads");
         }

@@ -5,7 +5,6 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TimeScale;
-import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Segment;
@@ -31,7 +30,7 @@ record WholeLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
     }
 
     private void drawLane(NodeId client, List<Operation> operations, double top) {
-        canvas.text(Styles.LANE, Anchor.END, OperationTimeline.LEFT - 10, top + 36, client.name());
+        OperationTimeline.drawName(canvas, client.name(), top + 36);
         Map<BarStyle, List<Segment>> bars = new EnumMap<>(BarStyle.class);
         for (Operation operation : operations) {
             addBar(

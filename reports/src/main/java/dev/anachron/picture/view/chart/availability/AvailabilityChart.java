@@ -52,13 +52,11 @@ public final class AvailabilityChart implements Chart {
                 ? List.of()
                 : List.of(new Series.Line(
                         "", Role.FIRST, true, false, windows.steps(i -> percent[i])));
-        return new Figure(
+        return OverTime.figure(
+                run,
                 heading(judged, windows, idle ? new double[0] : percent),
-                OverTime.axis(run),
                 new Axis.Numbers("time with answers", "%", Scale.LINEAR, 0, 105),
-                series,
-                OverTime.bands(run),
-                List.of());
+                series);
     }
 
     private Figure.Heading heading(Judged judged, Windows windows, double[] percent) {
@@ -68,12 +66,11 @@ public final class AvailabilityChart implements Chart {
                         + WriteOutage.longest(judged.dossier())
                                 .map(one -> "; " + one.text())
                                 .orElse("");
-        return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
+        return summaryHeading(
+                judged,
+                "The share of the clients' time in which they got answers, over time",
                 words,
-                "The share of the clients' time in which they got answers, over time: " + words
-                        + ".",
-                percent.length == 0 ? words : "");
+                percent.length == 0);
     }
 
     private static String told(double least, Windows windows, double[] percent) {

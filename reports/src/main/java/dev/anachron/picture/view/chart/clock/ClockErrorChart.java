@@ -80,18 +80,16 @@ public final class ClockErrorChart implements Chart {
         long most = Math.max(0, ahead.getMax());
         Unit unit = Unit.suiting(Math.max(most, -least));
         double room = Math.max(unit.of(most - least) * 0.12, 0.001);
-        return new Figure(
+        return OverTime.figure(
+                judged.run(),
                 heading(judged, wrong),
-                OverTime.axis(judged.run()),
                 new Axis.Numbers(
                         "ahead of true time",
                         unit.text(),
                         Scale.LINEAR,
                         unit.of(least) - room,
                         unit.of(most) + room),
-                series(judged.variant().setup().cluster().nodes(), wrong, unit),
-                OverTime.bands(judged.run()),
-                List.of());
+                series(judged.variant().setup().cluster().nodes(), wrong, unit));
     }
 
     private static List<Clocks> wrong(Run run) {
@@ -147,19 +145,18 @@ public final class ClockErrorChart implements Chart {
 
     private static List<Series.Vertex> line(List<Off> corners, Unit unit) {
         return corners.stream()
-                .map(off -> new Series.Vertex(
-                        OverTime.seconds(off.atNanos()), unit.of(off.aheadNanos())))
+                .map(off -> OverTime.at(off.atNanos(), unit.of(off.aheadNanos())))
                 .toList();
     }
 
     private Figure.Heading heading(Judged judged, List<Clocks> wrong) {
         List<String> parts = wrong.stream().map(ClockErrorChart::words).toList();
         String summary = parts.isEmpty() ? "every clock was true" : String.join("; ", parts);
-        return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
+        return summaryHeading(
+                judged,
+                "How far each wrong clock was ahead of true time",
                 summary,
-                "How far each wrong clock was ahead of true time: " + summary + ".",
-                parts.isEmpty() ? summary : "");
+                parts.isEmpty());
     }
 
     /** {@code n1 up to 3s behind}. */

@@ -93,36 +93,27 @@ public final class LeasesChart implements Chart {
         for (List<Held> all : leases.values()) {
             for (Held held : all) {
                 long until = Math.min(held.rightfulNanos(), held.untilNanos());
-                rightful.add(span(lane, held.fromNanos(), until));
+                rightful.add(OverTime.span(lane, held.fromNanos(), until, ""));
                 if (held.untilNanos() > until) {
-                    longer.add(span(lane, until, held.untilNanos()));
+                    longer.add(OverTime.span(lane, until, held.untilNanos(), ""));
                 } else if (held.rightfulNanos() > until) {
-                    shorter.add(span(lane, until, held.rightfulNanos()));
+                    shorter.add(OverTime.span(lane, until, held.rightfulNanos(), ""));
                 }
             }
             lane++;
         }
         List<Series> series = new ArrayList<>();
         series.add(new Series.Spans("relied on", Role.LEADER, Series.Height.FULL, rightful));
-        if (!longer.isEmpty()) {
-            series.add(new Series.Spans(
-                    "longer than it lasts", Role.VIOLATION, Series.Height.FULL, longer));
-        }
-        if (!shorter.isEmpty()) {
-            series.add(new Series.Spans(
-                    "over too early", Role.INDETERMINATE, Series.Height.THIN, shorter));
-        }
-        return new Figure(
+        series.addAll(Series.withMarks(
+                new Series.Spans(
+                        "longer than it lasts", Role.VIOLATION, Series.Height.FULL, longer),
+                new Series.Spans(
+                        "over too early", Role.INDETERMINATE, Series.Height.THIN, shorter)));
+        return OverTime.figure(
+                run,
                 heading(judged, leases.isEmpty(), longer.size(), shorter.size()),
-                OverTime.axis(run),
                 new Axis.Lanes("", leases.keySet().stream().map(Name::toString).toList()),
-                series,
-                OverTime.bands(run),
-                List.of());
-    }
-
-    private static Span span(int lane, long fromNanos, long toNanos) {
-        return new Span(lane, OverTime.seconds(fromNanos), OverTime.seconds(toNanos), "");
+                series);
     }
 
     private static Map<Name, List<Held>> leases(Run run) {
@@ -169,12 +160,11 @@ public final class LeasesChart implements Chart {
                 : longer + shorter == 0
                         ? "each as long as it lasts"
                         : times(longer) + " longer than it lasts, " + times(shorter) + " shorter";
-        return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
+        return summaryHeading(
+                judged,
+                "A lane for each lease with a bar for each time that it was relied on",
                 words,
-                "A lane for each lease with a bar for each time that it was relied on: " + words
-                        + ".",
-                none ? words : "");
+                none);
     }
 
     private static String times(int count) {

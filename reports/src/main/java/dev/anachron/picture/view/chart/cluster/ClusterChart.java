@@ -5,13 +5,13 @@ import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Decisive;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Nodes, clients and links at the decisive moments, for slides. */
 public final class ClusterChart implements Chart {
@@ -93,19 +93,15 @@ public final class ClusterChart implements Chart {
         StatesAtMoment last = stills.get(stills.size() - 1);
         List<String> leaders =
                 nodes.stream().filter(last::leads).map(NodeId::name).toList();
+        String rivals = leaders.size() < 2
+                ? ""
+                : String.join(" and ", leaders) + " each believed that it led";
         String told = nodes.stream()
                 .map(node -> node + " " + Painted.words(last, node))
                 .collect(Collectors.joining("; "));
         return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
-                Stream.of(
-                                Decisive.broken(judged),
-                                leaders.size() < 2
-                                        ? ""
-                                        : String.join(" and ", leaders)
-                                                + " each believed that it led")
-                        .filter(words -> !words.isEmpty())
-                        .collect(Collectors.joining("; ")),
+                title(judged),
+                TitleWords.joined(Decisive.broken(judged), "; ", rivals),
                 "The cluster at " + moments.get(moments.size() - 1).text() + ". " + told + ".",
                 "");
     }

@@ -12,6 +12,7 @@ import dev.anachron.picture.figure.Series.Point;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
 import dev.anachron.trace.Span;
@@ -81,12 +82,11 @@ final class Painted {
 
     /** The index, from 1, of the node that answers a client most often. */
     private static int near(NodeId client, Judged judged, List<Operation> history) {
-        int[] answers = new int[judged.variant().setup().cluster().nodes().size() + 1];
+        List<NodeId> nodes = judged.variant().setup().cluster().nodes();
+        int[] answers = new int[nodes.size() + 1];
         for (Operation operation : history) {
             if (operation.client().equals(client)) {
-                answers[
-                        judged.variant().setup().cluster().nodes().indexOf(operation.servedBy())
-                                + 1]++;
+                answers[nodes.indexOf(operation.servedBy()) + 1]++;
             }
         }
         int most = 0;
@@ -135,10 +135,8 @@ final class Painted {
      * term alone.
      */
     static String words(StatesAtMoment still, NodeId node) {
-        String condition = still.condition(node);
         String era = still.eras().getOrDefault(node, "");
-        String both =
-                condition.isEmpty() || era.isEmpty() ? condition + era : condition + ", " + era;
+        String both = TitleWords.joined(still.condition(node), ", ", era);
         return both.length() > WORDS_AT_MOST && !still.leads(node) ? era : both;
     }
 
@@ -187,42 +185,22 @@ final class Painted {
     }
 
     List<Series> series() {
-        List<Series> series = new ArrayList<>();
-        way(series, "", Role.DOWN, Pen.THIN, plain);
-        way(series, "slow or lossy", Role.INDETERMINATE, Pen.DASHED, worse);
-        // The dashes on the line make the black and yellow tape that the page shows.
-        way(series, "cut", Role.FAULT, Pen.FULL, cut);
-        way(series, "", Role.MARK, Pen.DASHED, cut);
-        marks(series, "", Role.MARK, Shape.CROSS, crosses);
-        cells(series, "believes that it leads", Role.LEADER, leaders);
-        cells(series, "", Role.DOWN, others);
-        cells(series, "does not run", Role.FAULT, down);
-        if (!asking.isEmpty()) {
-            series.add(new Series.Cells(
-                    "client", Role.PLAIN, Ring.CLIENT.x(), Ring.CLIENT.y(), asking));
-        }
-        marks(series, "message between nodes", Role.FAINT, Shape.DIAMOND, between);
-        marks(series, "message with a client", Role.PLAIN, Shape.DIAMOND, ofClients);
-        return series;
+        return Series.withMarks(
+                new Series.Ways("", Role.DOWN, Pen.THIN, plain),
+                new Series.Ways("slow or lossy", Role.INDETERMINATE, Pen.DASHED, worse),
+                // The dashes on the line make the black and yellow tape that the page shows.
+                new Series.Ways("cut", Role.FAULT, Pen.FULL, cut),
+                new Series.Ways("", Role.MARK, Pen.DASHED, cut),
+                new Series.Points("", Role.MARK, Shape.CROSS, crosses),
+                cells("believes that it leads", Role.LEADER, Ring.NODE, leaders),
+                cells("", Role.DOWN, Ring.NODE, others),
+                cells("does not run", Role.FAULT, Ring.NODE, down),
+                cells("client", Role.PLAIN, Ring.CLIENT, asking),
+                new Series.Points("message between nodes", Role.FAINT, Shape.DIAMOND, between),
+                new Series.Points("message with a client", Role.PLAIN, Shape.DIAMOND, ofClients));
     }
 
-    private static void way(
-            List<Series> series, String name, Role role, Pen pen, List<Link> links) {
-        if (!links.isEmpty()) {
-            series.add(new Series.Ways(name, role, pen, links));
-        }
-    }
-
-    private static void cells(List<Series> series, String name, Role role, List<Cell> cells) {
-        if (!cells.isEmpty()) {
-            series.add(new Series.Cells(name, role, Ring.NODE.x(), Ring.NODE.y(), cells));
-        }
-    }
-
-    private static void marks(
-            List<Series> series, String name, Role role, Shape shape, List<Point> marks) {
-        if (!marks.isEmpty()) {
-            series.add(new Series.Points(name, role, shape, marks));
-        }
+    private static Series cells(String name, Role role, Vertex size, List<Cell> cells) {
+        return new Series.Cells(name, role, size.x(), size.y(), cells);
     }
 }

@@ -18,6 +18,7 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -110,9 +111,7 @@ public final class ElectionTimesComparison implements Comparison {
                 heading(shown),
                 axis(shown),
                 new Axis.Numbers("share of elections", "%", Scale.LINEAR, 0, 102),
-                series,
-                List.of(),
-                List.of()));
+                series));
     }
 
     /** Whether the report is about election times. */
@@ -149,16 +148,9 @@ public final class ElectionTimesComparison implements Comparison {
         if (near) {
             return new Axis.Numbers("time without a leader", "ms", Scale.LINEAR, 0, NEAR_MILLIS);
         }
-        double least = curves.stream()
-                .flatMap(Curve::all)
-                .mapToDouble(Double::doubleValue)
-                .min()
-                .orElse(1);
-        double most = curves.stream()
-                .flatMap(Curve::all)
-                .mapToDouble(Double::doubleValue)
-                .max()
-                .orElse(1);
+        List<Double> millis = curves.stream().flatMap(Curve::all).toList();
+        double least = Collections.min(millis);
+        double most = Collections.max(millis);
         return new Axis.Numbers(
                 "time without a leader", "ms", Scale.LOG, Math.max(0.001, least) / 1.2, most * 1.2);
     }

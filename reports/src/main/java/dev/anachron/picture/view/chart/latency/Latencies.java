@@ -135,7 +135,12 @@ public record Latencies(
 
     /** The words for what happened to those without an answer. */
     public String fate() {
-        return abandoned.isEmpty() ? "timed out" : "got no answer";
+        return fate(Stream.of(this));
+    }
+
+    /** The same for several kinds or variants together. */
+    static String fate(Stream<Latencies> all) {
+        return all.allMatch(one -> one.abandoned.isEmpty()) ? "timed out" : "got no answer";
     }
 
     /** The estimated number of requests that waiting clients never sent. */

@@ -13,7 +13,6 @@ import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.Thinning;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
 
@@ -61,18 +60,15 @@ public final class LatencyChart implements Chart {
         }
         series.addAll(onTop);
         LatencyFindings findings = new LatencyFindings(run, kinds);
-        return new Figure(
-                TitleWords.heading(
-                        this,
+        return OverTime.figure(
+                run,
+                findingHeading(
                         judged,
                         findings.overTime(),
                         findings.details(),
                         kinds.isEmpty() ? "no operation returned" : ""),
-                x,
                 y,
-                series,
-                OverTime.bands(run),
-                List.of());
+                series);
     }
 
     /** The axis of both charts of a variant. */

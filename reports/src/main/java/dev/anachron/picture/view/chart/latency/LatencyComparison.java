@@ -144,11 +144,8 @@ public final class LatencyComparison implements Comparison {
         List<String> hit = new ArrayList<>();
         List<String> spared = new ArrayList<>();
         rows.forEach(row -> (row.latencies.sent().p99().over() ? hit : spared).add(row.variant));
-        Latencies worst = rows.stream()
-                .map(Row::latencies)
-                .max(Comparator.comparingInt(one -> one.abandoned().size()))
-                .orElseThrow();
-        String what = "Over 1% of " + worst.kind().plural() + " " + worst.fate();
+        String what = "Over 1% of " + rows.get(0).latencies.kind().plural() + " "
+                + Latencies.fate(rows.stream().map(Row::latencies));
         if (hit.size() <= NAMED && hit.size() <= spared.size()) {
             return what + " only in " + TitleWords.list(hit);
         }

@@ -11,7 +11,6 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.Quantiles;
 import dev.anachron.picture.view.chart.Quantiles.Sample;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
 
@@ -49,8 +48,7 @@ public final class LatencyDistributionChart implements Chart {
         kinds.stream().filter(Latencies::measured).forEach(one -> add(series, one));
         LatencyFindings findings = new LatencyFindings(judged.run(), kinds);
         return new Figure(
-                TitleWords.heading(
-                        this,
+                findingHeading(
                         judged,
                         findings.distribution(),
                         findings.details(),

@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart.latency;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
@@ -40,7 +41,7 @@ final class LatencyFindings {
             return NOTHING;
         }
         if (kinds.stream().anyMatch(this::lacksAnswers)) {
-            return when(Latencies::unanswered, fate());
+            return when(Latencies::unanswered, Latencies.fate(kinds.stream()));
         }
         if (kinds.stream()
                 .anyMatch(one -> (long) ONE_FAILURE_IN * one.failed().size()
@@ -110,7 +111,7 @@ final class LatencyFindings {
         add(troubles, Latencies::abandoned, " got no answer");
         add(troubles, Latencies::failed, " failed");
         List<String> counts = kinds.stream()
-                .map(one -> TitleWords.count(
+                .map(one -> Counts.grouped(
                         one.sent().count() + one.failed().size(), one.kind().noun()))
                 .toList();
         return TitleWords.list(counts)
@@ -135,7 +136,7 @@ final class LatencyFindings {
             return "";
         }
         List<String> counts = hidden.stream()
-                .map(one -> TitleWords.count(one.neverSent(), one.kind().noun()))
+                .map(one -> Counts.grouped(one.neverSent(), one.kind().noun()))
                 .toList();
         List<String> effects = hidden.stream()
                 .map(one -> one.omissionHidesOutage()
@@ -152,18 +153,11 @@ final class LatencyFindings {
         return kinds.stream().filter(Latencies::measured);
     }
 
-    private String fate() {
-        return kinds.stream()
-                .max(Comparator.comparingInt(one -> one.abandoned().size()))
-                .orElseThrow()
-                .fate();
-    }
-
     /** {@code 13 reads and 1 write timed out during the fault}. */
     private String when(Function<Latencies, List<Operation>> which, String verb) {
         List<String> counts = kinds.stream()
                 .filter(one -> !which.apply(one).isEmpty())
-                .map(one -> TitleWords.count(which.apply(one).size(), one.kind().noun()))
+                .map(one -> Counts.grouped(which.apply(one).size(), one.kind().noun()))
                 .toList();
         List<Operation> all =
                 kinds.stream().flatMap(one -> which.apply(one).stream()).toList();

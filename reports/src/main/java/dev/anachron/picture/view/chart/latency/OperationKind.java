@@ -3,8 +3,7 @@ package dev.anachron.picture.view.chart.latency;
 import dev.anachron.base.Command;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-
-import java.util.Locale;
+import dev.anachron.spi.Spelling;
 
 /** The kinds of operations whose latencies are kept apart. */
 public enum OperationKind {
@@ -37,7 +36,7 @@ public enum OperationKind {
 
     /** Its key in {@code result.json}. */
     public String key() {
-        return name().toLowerCase(Locale.ROOT);
+        return Spelling.of(this);
     }
 
     String noun() {

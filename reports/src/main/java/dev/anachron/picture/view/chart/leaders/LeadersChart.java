@@ -9,6 +9,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.figure.Series.Height;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
@@ -77,61 +78,33 @@ public final class LeadersChart implements Chart {
                         .toList(),
                 run.trace().shards(),
                 Roles.era(run.trace()));
-        List<Series> series = new ArrayList<>();
-        add(series, "leader", Role.LEADER, Series.Height.FULL, rightful(facts));
-        add(series, "voted out, unaware", Role.OUTVOTED, Series.Height.FULL, outvoted(facts));
-        add(
-                series,
-                "paused",
-                Role.INDETERMINATE,
-                Series.Height.THIN,
-                stopped(nodes, judged, Change.PAUSED));
-        add(
-                series,
-                "crashed",
-                Role.DOWN,
-                Series.Height.THIN,
-                stopped(nodes, judged, Change.CRASHED));
-        return new Figure(
+        return OverTime.figure(
+                run,
                 heading(judged, facts),
-                OverTime.axis(run),
                 new Axis.Lanes("", facts.lanes()),
-                series,
-                OverTime.bands(run),
-                List.of());
+                series(judged, facts));
     }
 
-    private static void add(
-            List<Series> series,
-            String name,
-            Role role,
-            Series.Height height,
-            List<Series.Span> spans) {
-        if (!spans.isEmpty()) {
-            series.add(new Series.Spans(name, role, height, spans));
-        }
-    }
-
-    private static List<Series.Span> rightful(Facts facts) {
-        List<Series.Span> spans = new ArrayList<>();
+    private static List<Series> series(Judged judged, Facts facts) {
+        List<Series.Span> rightful = new ArrayList<>();
+        List<Series.Span> outvoted = new ArrayList<>();
         for (LeaderSpan leader : facts.leaders()) {
-            long until = Math.min(leader.span().toNanos(), facts.outvotedNanos(leader));
+            int lane = facts.nodes().indexOf(leader.node());
+            long end = leader.span().toNanos();
+            long until = Math.min(end, facts.outvotedNanos(leader));
             String label = facts.era() + " " + leader.epoch();
-            spans.add(span(facts.nodes(), leader.node(), leader.span().fromNanos(), until, label));
-        }
-        return spans;
-    }
-
-    private static List<Series.Span> outvoted(Facts facts) {
-        List<Series.Span> spans = new ArrayList<>();
-        for (LeaderSpan leader : facts.leaders()) {
-            long since = facts.outvotedNanos(leader);
-            if (since < leader.span().toNanos()) {
-                spans.add(
-                        span(facts.nodes(), leader.node(), since, leader.span().toNanos(), ""));
+            rightful.add(OverTime.span(lane, leader.span().fromNanos(), until, label));
+            if (until < end) {
+                outvoted.add(OverTime.span(lane, until, end, ""));
             }
         }
-        return spans;
+        List<Series.Span> paused = stopped(facts.nodes(), judged, Change.PAUSED);
+        List<Series.Span> crashed = stopped(facts.nodes(), judged, Change.CRASHED);
+        return Series.withMarks(
+                new Series.Spans("leader", Role.LEADER, Height.FULL, rightful),
+                new Series.Spans("voted out, unaware", Role.OUTVOTED, Height.FULL, outvoted),
+                new Series.Spans("paused", Role.INDETERMINATE, Height.THIN, paused),
+                new Series.Spans("crashed", Role.DOWN, Height.THIN, crashed));
     }
 
     /** The times in which nodes were paused or down, lane by lane. */
@@ -139,9 +112,8 @@ public final class LeadersChart implements Chart {
         return judged.dossier().timeline().stops().stream()
                 .filter(stop -> stop.began().change() == how
                         && nodes.contains(stop.began().node()))
-                .map(stop -> span(
-                        nodes,
-                        stop.began().node(),
+                .map(stop -> OverTime.span(
+                        nodes.indexOf(stop.began().node()),
                         stop.fromNanos(),
                         Math.min(stop.toNanos(), judged.run().simulatedNanos()),
                         ""))
@@ -149,19 +121,12 @@ public final class LeadersChart implements Chart {
                 .toList();
     }
 
-    private static Series.Span span(
-            List<NodeId> nodes, NodeId node, long from, long to, String label) {
-        return new Series.Span(
-                nodes.indexOf(node), OverTime.seconds(from), OverTime.seconds(to), label);
-    }
-
     private Figure.Heading heading(Judged judged, Facts facts) {
-        String summary = summary(facts);
-        return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
-                summary,
-                "A lane for each node with a bar while it believed itself leader: " + summary + ".",
-                facts.leaders().isEmpty() ? summary : "");
+        return summaryHeading(
+                judged,
+                "A lane for each node with a bar while it believed itself leader",
+                summary(facts),
+                facts.leaders().isEmpty());
     }
 
     private static String summary(Facts facts) {

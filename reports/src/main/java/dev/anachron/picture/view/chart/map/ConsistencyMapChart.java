@@ -112,7 +112,7 @@ public final class ConsistencyMapChart implements Chart {
         List<Series> series = new ArrayList<>();
         series.add(new Series.Links("", Role.DOWN, links()));
         models.forEach((standing, names) -> series.add(cards(standing, names)));
-        return new Figure(heading(judged, models), WIDTH, HEIGHT, series, List.of(), List.of());
+        return new Figure(heading(judged, models), WIDTH, HEIGHT, series);
     }
 
     /** The position of a model. A model without one is an error. */
@@ -153,9 +153,6 @@ public final class ConsistencyMapChart implements Chart {
                 .map(entry -> entry.getKey().text + ": " + String.join(", ", entry.getValue()))
                 .collect(Collectors.joining("; "));
         return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
-                subtitle,
-                "Map of the consistency models. " + alt + ".",
-                "");
+                title(judged), subtitle, "Map of the consistency models. " + alt + ".", "");
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.picture.view.chart.messages;
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
 import dev.anachron.trace.TraceEvent.Sent;
 
@@ -44,7 +45,7 @@ record Extract(long fromNanos, long toNanos) {
 
     private static Extract around(long at, Run run) {
         long margin = margin(run, sent -> Math.abs(sent - at));
-        return new Extract(Math.max(0, at - margin), Math.min(end(run), at + margin));
+        return new Extract(Math.max(0, at - margin), Math.min(OverTime.endNanos(run), at + margin));
     }
 
     private static long beginning(Run run) {
@@ -52,11 +53,8 @@ record Extract(long fromNanos, long toNanos) {
     }
 
     private static Extract from(long at, Run run) {
-        return new Extract(at, Math.min(end(run), at + margin(run, sent -> sent - at)));
-    }
-
-    private static long end(Run run) {
-        return Math.max(run.simulatedNanos(), SimTime.MILLI);
+        return new Extract(
+                at, Math.min(OverTime.endNanos(run), at + margin(run, sent -> sent - at)));
     }
 
     /** The longest of these times with few enough messages. */

@@ -35,10 +35,6 @@ public final class MessagesChart implements Chart {
     /** The share of the way after which the line of a lost message ends. */
     private static final double PART_OF_THE_WAY = 0.5;
 
-    /** The colours of message types. The colour of lost messages is not among them. */
-    private static final List<Role> TYPES =
-            List.of(Role.SECOND, Role.THIRD, Role.FOURTH, Role.FIFTH, Role.SIXTH, Role.SEVENTH);
-
     @Override
     public String name() {
         return "messages";
@@ -99,7 +95,7 @@ public final class MessagesChart implements Chart {
                 + SimTime.text(extract.toNanos())
                 + (drawn.crosses.isEmpty() ? ", none lost" : ", " + drawn.crosses.size() + " lost");
         return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
+                title(judged),
                 words,
                 "A space-time diagram: " + words + ".",
                 drawn.sent == 0 ? "no message was sent in this time" : "");
@@ -148,7 +144,7 @@ public final class MessagesChart implements Chart {
         }
 
         private Vertex at(long atNanos, NodeId party) {
-            return new Vertex(OverTime.seconds(atNanos), lanes.indexOf(party));
+            return OverTime.at(atNanos, lanes.indexOf(party));
         }
 
         private Link partOfTheWay(Sent begin, long untilNanos) {
@@ -160,37 +156,27 @@ public final class MessagesChart implements Chart {
 
         List<Series> series(long endNanos) {
             List<Series> series = new ArrayList<>();
-            int type = 0;
             for (Map.Entry<String, List<Link>> ways : arrived.entrySet()) {
                 if (!ways.getValue().isEmpty()) {
                     series.add(new Series.Ways(
                             ways.getKey(),
-                            TYPES.get(type % TYPES.size()),
+                            Role.coloured(series.size()),
                             Pen.FULL,
                             ways.getValue()));
-                    type++;
                 }
             }
             List<Link> still = underWay.values().stream()
                     .map(begin -> partOfTheWay(begin, endNanos))
                     .toList();
-            add(series, "still under way", Role.DOWN, still);
-            add(series, "", Role.MARK, lost);
+            series.addAll(Series.withMarks(
+                    new Series.Ways("still under way", Role.DOWN, Pen.DASHED, still),
+                    new Series.Ways("", Role.MARK, Pen.DASHED, lost)));
             series.add(new Series.Points("", Role.DOWN, Shape.CIRCLE, heads));
-            if (!counted.isEmpty()) {
-                series.add(new Series.Points(
-                        "event and its logical time", Role.SECOND, Shape.CIRCLE, counted));
-            }
-            if (!crosses.isEmpty()) {
-                series.add(new Series.Points("lost", Role.MARK, Shape.CROSS, crosses));
-            }
+            series.addAll(Series.withMarks(
+                    new Series.Points(
+                            "event and its logical time", Role.SECOND, Shape.CIRCLE, counted),
+                    new Series.Points("lost", Role.MARK, Shape.CROSS, crosses)));
             return series;
-        }
-
-        private static void add(List<Series> series, String name, Role role, List<Link> ways) {
-            if (!ways.isEmpty()) {
-                series.add(new Series.Ways(name, role, Pen.DASHED, ways));
-            }
         }
     }
 }

@@ -59,26 +59,20 @@ public final class OddsChart implements Chart {
         List<Vertex> line = odds.points().stream().map(OddsChart::vertex).toList();
         List<Point> turns = odds.turns().stream()
                 .filter(Turn::exact)
-                .map(turn -> {
-                    Vertex at = vertex(turn.after());
-                    return Point.emphasised(at.x(), at.y()).noted(words(turn));
-                })
+                .map(turn -> new Point(vertex(turn.after()), true, words(turn)))
                 .toList();
         Series courses = new Series.Line(
                 "courses of chance that lead to it", Role.FIRST, false, false, line);
         Series decided = new Series.Points("what decided it", Role.MARK, Shape.DIAMOND, turns);
-        return new Figure(
+        return OverTime.figure(
+                run,
                 heading(judged, turns.size()),
-                OverTime.axis(run),
                 new Axis.Numbers("chance that it happens", "%", Scale.LINEAR, 0, 1.1 * PERCENT),
-                turns.isEmpty() ? List.of(courses) : List.of(courses, decided),
-                OverTime.bands(run),
-                List.of());
+                turns.isEmpty() ? List.of(courses) : List.of(courses, decided));
     }
 
     private static Vertex vertex(Odds.Point point) {
-        return new Vertex(
-                OverTime.seconds(point.atNanos()), PERCENT * point.violated().value());
+        return OverTime.at(point.atNanos(), PERCENT * point.violated().value());
     }
 
     private static String words(Turn turn) {

@@ -1,11 +1,11 @@
 package dev.anachron.picture.view.chart.operations;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 
 import java.util.List;
@@ -39,23 +39,17 @@ public final class NodesChart implements Chart {
     @Override
     public Figure draw(Judged judged) {
         List<String> lanes = nodes(judged);
-        return new Figure(
-                TitleWords.heading(
-                        this,
-                        judged,
-                        "Operations at " + TitleWords.count(lanes.size(), "node"),
-                        "",
-                        ""),
-                OverTime.axis(judged.run()),
+        return OverTime.figure(
+                judged.run(),
+                findingHeading(
+                        judged, "Operations at " + Counts.grouped(lanes.size(), "node"), "", ""),
                 new Axis.Lanes("", lanes),
                 OperationsChart.series(
                         judged,
                         one -> one.servedBy() == null
                                 ? -1
                                 : lanes.indexOf(one.servedBy().name()),
-                        OperationsChart.stale(judged)),
-                OverTime.bands(judged.run()),
-                List.of());
+                        OperationsChart.stale(judged)));
     }
 
     private static List<String> nodes(Judged judged) {

@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart.operations;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
@@ -76,13 +77,11 @@ public final class OperationsChart implements Chart {
                         operations.stream().map(Operation::client).toList())
                 .stream().map(NodeId::name).toList();
         SortedSet<Integer> stale = stale(judged);
-        return new Figure(
+        return OverTime.figure(
+                judged.run(),
                 heading(judged, stale.size()),
-                OverTime.axis(judged.run()),
                 new Axis.Lanes("", lanes),
-                series(judged, one -> lanes.indexOf(one.client().name()), stale),
-                OverTime.bands(judged.run()),
-                List.of());
+                series(judged, one -> lanes.indexOf(one.client().name()), stale));
     }
 
     static SortedSet<Integer> stale(Judged judged) {
@@ -110,16 +109,15 @@ public final class OperationsChart implements Chart {
             kinds.computeIfAbsent(kind(operation, stale), kind -> new ArrayList<>())
                     .add(new Span(lane, from, Math.max(from, to), ""));
         }
-        List<Series> series = new ArrayList<>();
         // Rare kinds are drawn last, so that they stay visible.
-        kinds.entrySet().stream()
+        return kinds.entrySet().stream()
                 .sorted((one, other) -> other.getValue().size() - one.getValue().size())
-                .forEach(kind -> series.add(new Series.Spans(
-                        kind.getKey(),
-                        role(kind.getKey()),
-                        height(kind.getKey()),
-                        kind.getValue())));
-        return series;
+                .map(kind -> bars(kind.getKey(), kind.getValue()))
+                .toList();
+    }
+
+    static Series bars(String kind, List<Span> spans) {
+        return new Series.Spans(kind, role(kind), height(kind), spans);
     }
 
     static String kind(Operation operation, SortedSet<Integer> stale) {
@@ -133,7 +131,7 @@ public final class OperationsChart implements Chart {
         return kind.equals(STALE);
     }
 
-    static Role role(String kind) {
+    private static Role role(String kind) {
         if (isOld(kind)) {
             return Role.VIOLATION;
         }
@@ -147,7 +145,7 @@ public final class OperationsChart implements Chart {
         };
     }
 
-    static Height height(String kind) {
+    private static Height height(String kind) {
         boolean unanswered = kind.equals(TitleWords.outcome(Outcome.INFO))
                 || kind.equals(TitleWords.outcome(Outcome.FAIL));
         return unanswered ? Height.THIN : Height.FULL;
@@ -158,14 +156,11 @@ public final class OperationsChart implements Chart {
         String words = all == 0
                 ? "no client asked for anything"
                 : judged.dossier().clientsOnly() && !Staleness.isKnown(judged.dossier())
-                        ? TitleWords.count(all, "operation")
-                        : all + (all == 1 ? " operation, " : " operations, ")
-                                + (stale == 0 ? "no" : Integer.toString(stale))
-                                + (stale == 1 ? " stale read" : " stale reads") + " among them";
-        return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
-                words,
-                "A lane for each client with a bar for each operation: " + words + ".",
-                all == 0 ? words : "");
+                        ? Counts.grouped(all, "operation")
+                        : Counts.of(all, "operation") + ", "
+                                + (stale == 0 ? "no stale reads" : Counts.of(stale, "stale read"))
+                                + " among them";
+        return summaryHeading(
+                judged, "A lane for each client with a bar for each operation", words, all == 0);
     }
 }

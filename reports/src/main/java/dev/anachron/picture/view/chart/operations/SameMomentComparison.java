@@ -2,13 +2,10 @@ package dev.anachron.picture.view.chart.operations;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.staleness.ReadStaleness;
-import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
-import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Span;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Comparison;
@@ -24,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The operations around a violation, in every variant on a common time axis. */
@@ -162,11 +158,7 @@ public final class SameMomentComparison implements Comparison {
                 new Axis.Lanes("", lanes),
                 kinds.entrySet().stream()
                         .sorted(Comparator.comparing(kind -> !OperationsChart.isOld(kind.getKey())))
-                        .map(kind -> (Series) new Series.Spans(
-                                kind.getKey(),
-                                OperationsChart.role(kind.getKey()),
-                                OperationsChart.height(kind.getKey()),
-                                kind.getValue()))
+                        .map(kind -> OperationsChart.bars(kind.getKey(), kind.getValue()))
                         .toList(),
                 OverTime.bands(breach.judged().run(), from, to),
                 List.of(new Figure.Guide(OverTime.seconds(breach.atNanos()), "here it broke")));
@@ -177,10 +169,7 @@ public final class SameMomentComparison implements Comparison {
      * read.
      */
     private static SortedSet<Integer> old(Judged judged) {
-        SortedSet<Integer> old = new TreeSet<>();
-        Staleness.of(judged.dossier()).stream()
-                .filter(ReadStaleness::stale)
-                .forEach(read -> old.add(read.read().id()));
+        SortedSet<Integer> old = OperationsChart.stale(judged);
         judged.mostTelling()
                 .flatMap(judged::wrong)
                 .filter(Operation::isRead)
@@ -196,10 +185,10 @@ public final class SameMomentComparison implements Comparison {
         boolean then = operation.invokedNanos() < breach.atNanos()
                 && operation.returnedNanos() >= breach.atNanos();
         String words = operation.textWithoutClient();
-        return new Span(
+        return OverTime.span(
                 lane,
-                OverTime.seconds(Math.max(breach.fromNanos(), operation.invokedNanos())),
-                OverTime.seconds(Math.min(breach.toNanos(), operation.returnedNanos())),
+                Math.max(breach.fromNanos(), operation.invokedNanos()),
+                Math.min(breach.toNanos(), operation.returnedNanos()),
                 then || breach.proof().contains(operation) ? words : "");
     }
 

@@ -69,11 +69,7 @@ public final class QueueChart implements Chart {
         }
 
         int most() {
-            int most = 0;
-            for (int one : longest) {
-                most = Math.max(most, one);
-            }
-            return most;
+            return Arrays.stream(longest).max().orElse(0);
         }
     }
 
@@ -111,13 +107,11 @@ public final class QueueChart implements Chart {
                     windows.steps(window -> queue.longest[window])));
         }
         int most = queues.isEmpty() ? 0 : queues.get(0).most();
-        return new Figure(
+        return OverTime.figure(
+                judged.run(),
                 heading(judged, queues),
-                OverTime.axis(judged.run()),
                 new Axis.Numbers("requests", "", Scale.LINEAR, 0, Math.max(1, 1.2 * most)),
-                series,
-                OverTime.bands(judged.run()),
-                List.of());
+                series);
     }
 
     private Figure.Heading heading(Judged judged, List<Queue> queues) {
@@ -126,11 +120,11 @@ public final class QueueChart implements Chart {
                 : "at most " + queues.get(0).most() + " at " + queues.get(0).node
                         + ", in windows of "
                         + SimTime.span(Windows.of(judged.run()).lengthNanos());
-        return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
+        return summaryHeading(
+                judged,
+                "Requests of clients that a node had not taken up, over time",
                 words,
-                "Requests of clients that a node had not taken up, over time: " + words + ".",
-                queues.isEmpty() ? words : "");
+                queues.isEmpty());
     }
 
     /** The longest queue of a node in each of the run's {@link Windows}; empty if it is always short. */

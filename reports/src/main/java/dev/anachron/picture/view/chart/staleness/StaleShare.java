@@ -1,11 +1,11 @@
 package dev.anachron.picture.view.chart.staleness;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.chart.Quantiles;
 import dev.anachron.picture.view.chart.Quantiles.Sample;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.latency.Latencies;
 import dev.anachron.report.Judged;
 
@@ -62,7 +62,7 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
         if (!anyStale()) {
             return "No read was stale" + (unanswered.isEmpty() ? "" : ", but " + missing());
         }
-        return TitleWords.count(stale.count(), "read")
+        return Counts.grouped(stale.count(), "read")
                 + (stale.count() == 1 ? " was stale, " : " were stale, up to ")
                 + stale.max().text() + " out of date";
     }
@@ -75,8 +75,7 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
         return share() + " reads returned an overwritten value."
                 + (unanswered.isEmpty()
                         ? ""
-                        : " " + TitleWords.count(unanswered.size(), "other read") + " " + fate
-                                + ".");
+                        : " " + Counts.grouped(unanswered.size(), "other read") + " " + fate + ".");
     }
 
     /** The text in the middle of a chart without marks. */

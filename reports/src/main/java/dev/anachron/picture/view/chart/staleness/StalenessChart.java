@@ -14,7 +14,6 @@ import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.Thinning;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
 
@@ -54,7 +53,7 @@ public final class StalenessChart implements Chart {
         double top = 1.3 * unit.of(mostNanos == 0 ? SimTime.millis(8) : mostNanos);
         Axis.Numbers x = OverTime.axis(judged.run());
         Axis y = new Axis.Numbers(StaleShare.AXIS, unit.text(), Scale.LINEAR, -0.06 * top, top);
-        List<Series> series = marks(reads, share, unit, x, y);
+        List<Series> series = new ArrayList<>(marks(reads, share, unit, x, y));
         if (!share.unanswered().isEmpty()) {
             List<Double> at = share.unanswered().stream()
                     .map(read -> OverTime.seconds(read.invokedNanos()))
@@ -65,13 +64,11 @@ public final class StalenessChart implements Chart {
             series.addAll(
                     PercentileLines.across(x, share.stale(), "stale reads:", Role.VIOLATION, unit));
         }
-        return new Figure(
-                TitleWords.heading(this, judged, share.finding(), share.details(), share.notice()),
-                x,
+        return OverTime.figure(
+                judged.run(),
+                findingHeading(judged, share.finding(), share.details(), share.notice()),
                 y,
-                series,
-                OverTime.bands(judged.run()),
-                List.of());
+                series);
     }
 
     private static List<Series> marks(
@@ -79,21 +76,18 @@ public final class StalenessChart implements Chart {
         List<Series.Point> fresh = new ArrayList<>();
         List<Series.Point> stale = new ArrayList<>();
         for (ReadStaleness read : reads) {
-            Vertex at = new Vertex(
-                    OverTime.seconds(read.read().invokedNanos()), unit.of(read.staleNanos()));
+            Vertex at = OverTime.at(read.read().invokedNanos(), unit.of(read.staleNanos()));
             (read.stale() ? stale : fresh)
                     .add(new Series.Point(
                             at, read.stale() && share.stale().count() <= Thinning.FEW, ""));
         }
-        List<Series> series = new ArrayList<>();
-        if (!fresh.isEmpty()) {
-            series.add(new Series.Points(
-                    "fresh read", Role.FRESH, Shape.CIRCLE, Thinning.visible(fresh, x, y)));
-        }
-        if (!stale.isEmpty()) {
-            series.add(new Series.Points(
-                    "stale read", Role.VIOLATION, Shape.DIAMOND, Thinning.visible(stale, x, y)));
-        }
-        return series;
+        return Series.withMarks(
+                new Series.Points(
+                        "fresh read", Role.FRESH, Shape.CIRCLE, Thinning.visible(fresh, x, y)),
+                new Series.Points(
+                        "stale read",
+                        Role.VIOLATION,
+                        Shape.DIAMOND,
+                        Thinning.visible(stale, x, y)));
     }
 }

@@ -65,7 +65,7 @@ public final class StalenessDistributionChart implements Chart {
                 : Durations.axis(StaleShare.AXIS, 0, 0, 0);
         double top = any ? Math.min(102, 1.2 * share.percent()) : 100;
         return new Figure(
-                TitleWords.heading(this, judged, finding(share), share.details(), share.notice()),
+                findingHeading(judged, finding(share), share.details(), share.notice()),
                 x,
                 new Axis.Numbers("reads that were staler than this", "%", Scale.LINEAR, 0, top),
                 any ? List.of(line(share, Math.max(0, x.from()))) : List.of(),

@@ -22,9 +22,6 @@ import java.util.TreeSet;
  *     or moments; 0 if there is none
  */
 record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
-    /** The colours of terms, as on the page. The colour of violations is not among them. */
-    private static final List<Role> TERMS =
-            List.of(Role.SECOND, Role.THIRD, Role.FOURTH, Role.FIFTH, Role.SIXTH, Role.SEVENTH);
 
     static LogBoard of(List<StatesAtMoment> stills, Shards shards) {
         Map<NodeId, Long> parting = new LinkedHashMap<>();
@@ -90,7 +87,7 @@ record LogBoard(Shards shards, Map<NodeId, Long> parting) implements Board {
         String id = entry.label().id();
         return new Tile(
                 column,
-                TERMS.get((int) (entry.term() % TERMS.size())),
+                Role.coloured(entry.term()), // as on the page
                 "",
                 id.isEmpty() ? slot + "@" + entry.term() : id,
                 entry.label().brief(),

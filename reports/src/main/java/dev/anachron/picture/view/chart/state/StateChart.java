@@ -9,6 +9,7 @@ import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Decisive;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
 
@@ -16,8 +17,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The states of the nodes at the decisive moments: the ends of their logs, or their versions of
@@ -128,10 +127,8 @@ public final class StateChart implements Chart {
                     .forEach(tile -> told.append(", " + tile.mark() + " " + tile.words()));
         }
         return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
-                Stream.of(Decisive.broken(judged), board.legend())
-                        .filter(words -> !words.isEmpty())
-                        .collect(Collectors.joining("; ")),
+                title(judged),
+                TitleWords.joined(Decisive.broken(judged), "; ", board.legend()),
                 "What the nodes had in the end" + told + ".",
                 nodes.isEmpty() ? "no node had any data yet" : "");
     }

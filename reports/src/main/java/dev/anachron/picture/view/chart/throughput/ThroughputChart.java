@@ -60,18 +60,16 @@ public final class ThroughputChart implements Chart {
             }
             most = Math.max(most, highest);
         }
-        return new Figure(
+        return OverTime.figure(
+                run,
                 heading(judged, windows, series.isEmpty()),
-                OverTime.axis(run),
                 new Axis.Numbers(
                         "operations that ended",
                         "a second",
                         Scale.LINEAR,
                         0,
                         Math.max(1, 1.2 * most)),
-                series,
-                OverTime.bands(run),
-                List.of());
+                series);
     }
 
     private static int[] counts(Run run, Windows windows, Outcome outcome) {
@@ -100,7 +98,7 @@ public final class ThroughputChart implements Chart {
     private Figure.Heading heading(Judged judged, Windows windows, boolean nothing) {
         String words = nothing ? "no operation ended" : drought(judged.run());
         return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
+                title(judged),
                 words + (nothing ? "" : ", in windows of " + SimTime.span(windows.lengthNanos())),
                 "Operations that ended in each second, by outcome, over time: " + words + ".",
                 nothing ? words : "");

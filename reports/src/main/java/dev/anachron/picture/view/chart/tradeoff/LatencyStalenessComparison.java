@@ -78,9 +78,7 @@ public final class LatencyStalenessComparison implements Comparison {
                         ""),
                 latency(places),
                 staleness(places),
-                series,
-                List.of(),
-                List.of()));
+                series));
     }
 
     /** Whether the report is about both. */

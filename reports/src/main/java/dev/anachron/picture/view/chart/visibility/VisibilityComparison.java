@@ -123,9 +123,7 @@ public final class VisibilityComparison implements Comparison {
                         0,
                         end),
                 new Axis.Numbers("reads that see it", "%", Scale.NINES, 0, TOP),
-                series,
-                List.of(),
-                List.of()));
+                series));
     }
 
     private static List<Curve> curves(Report report) {
