@@ -40,6 +40,12 @@ public final class DescriptionParts implements Description {
         return List.copyOf(description.parts);
     }
 
+    /** The first part, which is the name of a timer; empty if there is none. */
+    public static String name(Described described) {
+        List<Described> parts = of(described);
+        return parts.isEmpty() ? "" : parts.get(0).text();
+    }
+
     /** The parts as one line. */
     public static String text(List<Described> parts) {
         Described all = to -> parts.forEach(part -> part.describe(to));

@@ -10,7 +10,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.load.nemesis.Nemesis;
 import dev.anachron.load.nemesis.NemesisFaults;
 import dev.anachron.load.nemesis.NemesisFaults.Strike;
-import dev.anachron.load.nemesis.NemesisKind;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.Parties;
 import dev.anachron.load.yaml.Span;
 import dev.anachron.report.Judged;
@@ -42,23 +42,23 @@ class NemesisTest {
     private static final Span LONG = new Span(SimTime.millis(100), SimTime.seconds(2));
 
     private static List<Strike> draw(
-            List<NemesisKind> kinds, long seed, Span lasts, int atOnce, String survivors) {
+            List<RandomFaultKind> kinds, long seed, Span lasts, int atOnce, String survivors) {
         return draw(kinds, seed, lasts, atOnce, survivors, Shards.undivided(Parties.ids(NODES)));
     }
 
     private static List<Strike> draw(
-            List<NemesisKind> kinds,
+            List<RandomFaultKind> kinds,
             long seed,
             Span lasts,
             int atOnce,
             String survivors,
             Shards shards) {
         TreeMap<String, SortedMap<String, Span>> ranges = new TreeMap<>();
-        for (NemesisKind kind : kinds) {
+        for (RandomFaultKind kind : kinds) {
             TreeMap<String, Span> own = new TreeMap<>();
             own.put(Nemesis.LASTS, lasts);
             kind.dials().forEach(dial -> own.put(dial.name(), dial.usual()));
-            ranges.put(kind.name(), own);
+            ranges.put(kind.text(), own);
         }
         Nemesis nemesis = new Nemesis(
                 SimTime.seconds(1),
@@ -77,7 +77,8 @@ class NemesisTest {
     /** Whoever is down or cut off at the instants at which something begins is few enough. */
     @Property(seed = "20261121", tries = 300)
     void enoughSurviveAtAnyTime(@ForAll long seed, @ForAll boolean majority) {
-        List<Strike> strikes = draw(NemesisKind.ALL, seed, LONG, 4, majority ? "majority" : "one");
+        List<Strike> strikes =
+                draw(RandomFaultKind.OF_NEMESIS, seed, LONG, 4, majority ? "majority" : "one");
         assertThat(strikes).isNotEmpty();
         for (Strike begins : strikes) {
             List<Strike> lasting = strikes.stream()
@@ -99,7 +100,7 @@ class NemesisTest {
         List<String> ten = IntStream.rangeClosed(1, 10).mapToObj(i -> "n" + i).toList();
         Shards shards = Shards.of(Shards.evenly(Parties.ids(ten), 2));
         int most = 0;
-        List<Strike> strikes = draw(NemesisKind.ALL, seed, LONG, 6, "majority", shards);
+        List<Strike> strikes = draw(RandomFaultKind.OF_NEMESIS, seed, LONG, 6, "majority", shards);
         for (Strike begins : strikes) {
             Set<NodeId> out = new TreeSet<>();
             strikes.stream()
@@ -118,11 +119,11 @@ class NemesisTest {
     void noKindIsPreferred() {
         SortedMap<String, Integer> times = new TreeMap<>();
         for (long seed = 1; seed <= 20; seed++) {
-            draw(NemesisKind.ALL, seed, SHORT, 2, "one").stream()
+            draw(RandomFaultKind.OF_NEMESIS, seed, SHORT, 2, "one").stream()
                     .limit(50)
-                    .forEach(strike -> times.merge(strike.kind().name(), 1, Integer::sum));
+                    .forEach(strike -> times.merge(strike.kind().text(), 1, Integer::sum));
         }
-        assertThat(times).hasSameSizeAs(NemesisKind.ALL);
+        assertThat(times).hasSameSizeAs(RandomFaultKind.OF_NEMESIS);
         assertThat(times.values()).allSatisfy(count -> assertThat(count).isBetween(37, 117));
     }
 
@@ -130,10 +131,10 @@ class NemesisTest {
     @Test
     void aKindThatIsSwitchedOffLeavesTheOthersAsTheyWere() {
         for (long seed = 1; seed <= 20; seed++) {
-            List<Strike> all = draw(NemesisKind.ALL, seed, SHORT, 2, "one");
+            List<Strike> all = draw(RandomFaultKind.OF_NEMESIS, seed, SHORT, 2, "one");
             assertThat(all).hasSizeGreaterThan(50);
-            for (NemesisKind off : NemesisKind.ALL) {
-                List<NemesisKind> rest = NemesisKind.ALL.stream()
+            for (RandomFaultKind off : RandomFaultKind.OF_NEMESIS) {
+                List<RandomFaultKind> rest = RandomFaultKind.OF_NEMESIS.stream()
                         .filter(kind -> !kind.equals(off))
                         .toList();
                 List<Strike> others = all.stream()

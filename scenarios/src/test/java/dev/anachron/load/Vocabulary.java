@@ -1,7 +1,6 @@
 package dev.anachron.load;
 
 import dev.anachron.load.measured.Fits;
-import dev.anachron.load.nemesis.NemesisKind;
 import dev.anachron.load.nemesis.NemesisReader;
 import dev.anachron.load.section.ClientsReader;
 import dev.anachron.load.section.ClusterReader;
@@ -23,7 +22,7 @@ public final class Vocabulary {
     public static final List<String> SYSTEMS = SystemProfile.NAMES;
     public static final List<String> FITS = Fits.NAMES;
     public static final List<String> LATENCY_FORMS = LatencyReader.FORMS;
-    public static final List<String> NEMESIS_KINDS = NemesisKind.names();
+    public static final List<String> NEMESIS_KINDS = NemesisReader.KINDS;
 
     /** By part of a scenario, its keys. */
     public static final Map<String, List<String>> KEYS = Map.of(

@@ -2,15 +2,16 @@ package dev.anachron.cli.search;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.cli.option.SweepArguments;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Quantities;
-import dev.anachron.search.hunt.Disruption;
 import dev.anachron.search.hunt.Hunt;
 import dev.anachron.search.hunt.Scope;
 import dev.anachron.spi.Spelling;
 import dev.anachron.sweep.Design.Part;
 import dev.anachron.text.Nearest;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +23,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options that narrow a hunt, and limit its time. */
 final class HuntArguments {
-
     private static final long USUAL_NANOS = SimTime.seconds(60);
 
     @Option(
@@ -58,8 +58,9 @@ final class HuntArguments {
             paramLabel = "KIND",
             split = ",",
             converter = FaultConverter.class,
+            completionCandidates = FaultNames.class,
             description = "Use only these kinds of faults, for example crash,partition.")
-    List<Disruption> faults = new ArrayList<>();
+    List<RandomFaultKind> faults = new ArrayList<>();
 
     @Option(
             names = "--nodes",
@@ -129,11 +130,19 @@ final class HuntArguments {
         }
     }
 
-    /** Reads a kind of fault. */
-    static final class FaultConverter implements ITypeConverter<Disruption> {
+    /** Keeps the kinds that only a nemesis draws out of a shell's completion. */
+    static final class FaultNames implements Iterable<String> {
         @Override
-        public Disruption convert(String value) {
-            return named(value, Disruption.values(), "fault of a hunt");
+        public Iterator<String> iterator() {
+            return RandomFaultKind.OF_HUNT.stream().map(Enum::name).iterator();
+        }
+    }
+
+    /** Reads a kind of fault. */
+    static final class FaultConverter implements ITypeConverter<RandomFaultKind> {
+        @Override
+        public RandomFaultKind convert(String value) {
+            return named(value, RandomFaultKind.OF_HUNT, "fault of a hunt");
         }
     }
 
@@ -141,16 +150,16 @@ final class HuntArguments {
     static final class PartConverter implements ITypeConverter<Scope.Part> {
         @Override
         public Scope.Part convert(String value) {
-            return named(value, Scope.Part.values(), "part that a hunt changes");
+            return named(value, List.of(Scope.Part.values()), "part that a hunt changes");
         }
     }
 
-    private static <E extends Enum<E>> E named(String value, E[] all, String what) {
-        List<String> names = Stream.of(all).map(Spelling::of).toList();
+    private static <E extends Enum<E>> E named(String value, List<E> all, String what) {
+        List<String> names = all.stream().map(Spelling::of).toList();
         if (!names.contains(value.strip())) {
             throw new TypeConversionException(
                     "'" + value + "' is no " + what + Nearest.expectation(value, names));
         }
-        return all[names.indexOf(value.strip())];
+        return all.get(names.indexOf(value.strip()));
     }
 }

@@ -3,7 +3,10 @@ package dev.anachron.load.maelstrom;
 import dev.anachron.base.Digits;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
+import dev.anachron.load.nemesis.RandomFault;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.program.MaelstromWorkload;
 
 import java.util.ArrayList;
@@ -167,11 +170,11 @@ public final class MaelstromScenario {
         long at = random.nextLong(Math.max(1, Math.min(2 * intervalMillis, endMillis / 2)));
         while (at < endMillis) {
             long length = Math.min(random.between(1, 2 * intervalMillis), endMillis - at);
-            String kind =
+            String shape =
                     random.pick(test.nodes().size() > 3 ? PARTITIONS : PARTITIONS.subList(0, 1));
-            faults.add("{ at: " + Quantities.durationText(at * SimTime.MILLI) + ", for: "
-                    + Quantities.durationText(length * SimTime.MILLI) + ", partition: " + kind
-                    + " }");
+            RandomFault fault = new RandomFault(
+                    RandomFaultKind.PARTITION, at * SimTime.MILLI, length * SimTime.MILLI, shape);
+            faults.add(TreeWriter.flow(fault.tree()));
             at += length + random.between(1, 2 * intervalMillis);
         }
         return faults;

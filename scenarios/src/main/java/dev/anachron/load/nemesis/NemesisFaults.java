@@ -31,14 +31,14 @@ public final class NemesisFaults {
     static final int STRIKES_AT_MOST = Limit.STRIKES.most();
 
     private final Nemesis nemesis;
-    private final List<NemesisKind> kinds;
+    private final List<RandomFaultKind> kinds;
     private final Shards shards;
     private final List<String> nodes;
     private final RandomStream random;
     private final List<Strike> strikes = new ArrayList<>();
 
     private NemesisFaults(
-            Nemesis nemesis, List<NemesisKind> kinds, Shards shards, RandomStream random) {
+            Nemesis nemesis, List<RandomFaultKind> kinds, Shards shards, RandomStream random) {
         this.nemesis = nemesis;
         this.kinds = kinds;
         this.shards = shards;
@@ -55,12 +55,15 @@ public final class NemesisFaults {
      * @param argument the value of the kind's key in YAML
      */
     public record Strike(
-            long atNanos, long untilNanos, NemesisKind kind, List<String> victims, Tree argument) {
+            long atNanos,
+            long untilNanos,
+            RandomFaultKind kind,
+            List<String> victims,
+            Tree argument) {
         /** The fault as an item of {@code faults}. */
         public Tree tree() {
-            String length = untilNanos == SimTime.NEVER ? null : SimTime.span(untilNanos - atNanos);
-            return NemesisKind.TREES.map(
-                    "at", SimTime.span(atNanos), "for", length, kind.name(), argument);
+            long forNanos = untilNanos == SimTime.NEVER ? SimTime.NEVER : untilNanos - atNanos;
+            return new RandomFault(kind, atNanos, forNanos, argument).tree(SimTime::span);
         }
 
         public boolean lastsAt(long nanos) {
@@ -79,7 +82,7 @@ public final class NemesisFaults {
      */
     public static List<Strike> draw(
             Nemesis nemesis,
-            List<NemesisKind> kinds,
+            List<RandomFaultKind> kinds,
             Shards shards,
             List<String> core,
             RandomStream random) {
@@ -129,8 +132,8 @@ public final class NemesisFaults {
     }
 
     private void strike(long at, RandomStream chance) {
-        NemesisKind kind = winner(kinds, chance);
-        RandomStream own = chance.child(kind.name());
+        RandomFaultKind kind = winner(kinds, chance);
+        RandomStream own = chance.child(kind.text());
         Span lasts = Objects.requireNonNull(ranges(kind).get(Nemesis.LASTS));
         long length = Math.max(
                 SimTime.MILLI, whole(own.child(Nemesis.LASTS).between(lasts.low(), lasts.high())));
@@ -144,11 +147,11 @@ public final class NemesisFaults {
     }
 
     /** The kind that draws the greatest number. Every kind draws exactly once. */
-    private static NemesisKind winner(List<NemesisKind> kinds, RandomStream chance) {
-        NemesisKind winner = kinds.get(0);
+    private static RandomFaultKind winner(List<RandomFaultKind> kinds, RandomStream chance) {
+        RandomFaultKind winner = kinds.get(0);
         double largest = -1;
-        for (NemesisKind kind : kinds) {
-            double number = chance.child(kind.name()).child("wins").nextDouble();
+        for (RandomFaultKind kind : kinds) {
+            double number = chance.child(kind.text()).child("wins").nextDouble();
             if (number > largest) {
                 winner = kind;
                 largest = number;
@@ -158,7 +161,7 @@ public final class NemesisFaults {
     }
 
     /** The first of the drawn nodes, as many as the limit permits. */
-    private List<String> victims(NemesisKind kind, List<Strike> lasting, RandomStream own) {
+    private List<String> victims(RandomFaultKind kind, List<Strike> lasting, RandomStream own) {
         int room = shards.all().stream().mapToInt(this::room).sum();
         int most = kind.takesOut() ? room : nodes.size();
         int wanted = 1 + own.child("how-many").nextInt(Math.max(1, most));
@@ -194,54 +197,28 @@ public final class NemesisFaults {
 
     /** Breaks each node outside the core permanently, in one of the permitted ways. */
     private void leaveBroken(List<String> core) {
-        List<NemesisKind> ways = kinds.stream().filter(NemesisKind::forGood).toList();
+        List<RandomFaultKind> ways =
+                kinds.stream().filter(RandomFaultKind::forGood).toList();
         for (String node : nodes) {
             if (!core.contains(node)) {
                 RandomStream chance = random.child("broken").child(node);
-                NemesisKind way = winner(ways, chance);
-                RandomStream own = chance.child(way.name());
+                RandomFaultKind way = winner(ways, chance);
+                RandomStream own = chance.child(way.text());
                 strikes.add(made(way, nemesis.endNanos(), SimTime.NEVER, List.of(node), own));
             }
         }
     }
 
     private Strike made(
-            NemesisKind kind, long at, long until, List<String> victims, RandomStream own) {
+            RandomFaultKind kind, long at, long until, List<String> victims, RandomStream own) {
         List<String> others =
                 nodes.stream().filter(node -> !victims.contains(node)).toList();
-        SortedMap<String, Span> ranges = ranges(kind);
-        NemesisKind.Scope scope = new NemesisKind.Scope() {
-            @Override
-            public List<String> victims() {
-                return victims;
-            }
-
-            @Override
-            public List<String> others() {
-                return others;
-            }
-
-            @Override
-            public boolean forGood() {
-                return until == SimTime.NEVER;
-            }
-
-            @Override
-            public RandomStream random() {
-                return own;
-            }
-
-            @Override
-            public String drawn(String dial) {
-                Span range = Objects.requireNonNull(ranges.get(dial));
-                long value = own.child(dial).between(range.low(), range.high());
-                return kind.dial(dial).unit().text(value);
-            }
-        };
-        return new Strike(at, until, kind, victims, kind.form().value(scope));
+        StrikeArgument argument =
+                new StrikeArgument(victims, others, until == SimTime.NEVER, ranges(kind), own);
+        return new Strike(at, until, kind, victims, argument.of(kind));
     }
 
-    private SortedMap<String, Span> ranges(NemesisKind kind) {
-        return Objects.requireNonNull(nemesis.kinds().get(kind.name()));
+    private SortedMap<String, Span> ranges(RandomFaultKind kind) {
+        return Objects.requireNonNull(nemesis.kinds().get(kind.text()));
     }
 }

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads {@code nemesis:}. */
 public final class NemesisReader {
+    public static final List<String> KINDS =
+            RandomFaultKind.OF_NEMESIS.stream().map(RandomFaultKind::text).toList();
+
     private static final List<String> HEALED = List.of("all", "core");
 
     private static final List<Key> SWARM = List.of(
@@ -115,7 +118,7 @@ public final class NemesisReader {
         Nemesis nemesis = new Nemesis(
                 from,
                 havoc,
-                kinds(fields.read("lasts", NemesisKind.Unit.DURATION::read, LASTS)),
+                kinds(fields.read("lasts", Dial.Unit.DURATION::read, LASTS)),
                 every == null ? EVERY : new LatencyReader(problems).read(every, EVERY),
                 fields.read("at-once", NemesisReader::atOnce, AT_ONCE),
                 fields.read("survivors", NemesisReader::survivors, Nemesis.MAJORITY),
@@ -137,12 +140,12 @@ public final class NemesisReader {
                 ? mapping.entries()
                 : tree == null ? List.of() : named(tree);
         for (Tree.Entry entry : entries) {
-            NemesisKind kind = NemesisKind.named(entry.key());
+            int index = KINDS.indexOf(entry.key());
+            RandomFaultKind kind = index < 0 ? null : RandomFaultKind.OF_NEMESIS.get(index);
             if (kind == null) {
-                problems.unknown(
-                        entry.place(), "kind for a nemesis", entry.key(), NemesisKind.names());
-            } else if (kinds.put(kind.name(), ranges(kind, entry.value(), lasts)) != null) {
-                problems.add(entry.place(), "the kind " + kind.name() + " is named twice");
+                problems.unknown(entry.place(), "kind for a nemesis", entry.key(), KINDS);
+            } else if (kinds.put(kind.text(), ranges(kind, entry.value(), lasts)) != null) {
+                problems.add(entry.place(), "the kind " + kind.text() + " is named twice");
             }
         }
         if (tree != null && entries.isEmpty()) {
@@ -161,17 +164,16 @@ public final class NemesisReader {
         return entries;
     }
 
-    private SortedMap<String, Span> ranges(NemesisKind kind, Tree tree, Span lasts) {
+    private SortedMap<String, Span> ranges(RandomFaultKind kind, Tree tree, Span lasts) {
         SortedMap<String, Span> ranges = new TreeMap<>();
         List<String> keys = Key.names(keys(kind));
-        String what = "'" + kind.name() + "'";
+        String what = "'" + kind.text() + "'";
         Fields own = tree.isNothing()
                 ? Fields.ofOptional(null, what, keys, problems)
                 : Fields.ofMap(tree, what, keys, example(kind, lasts), problems);
         if (own != null) {
-            ranges.put(
-                    Nemesis.LASTS, own.read(Nemesis.LASTS, NemesisKind.Unit.DURATION::read, lasts));
-            for (NemesisKind.Dial dial : kind.dials()) {
+            ranges.put(Nemesis.LASTS, own.read(Nemesis.LASTS, Dial.Unit.DURATION::read, lasts));
+            for (Dial dial : kind.dials()) {
                 ranges.put(dial.name(), own.read(dial.name(), dial.unit()::read, dial.usual()));
             }
         }
@@ -179,15 +181,14 @@ public final class NemesisReader {
     }
 
     private static Syntax kindsSyntax() {
-        List<Key> kinds = NemesisKind.ALL.stream()
+        List<Key> kinds = RandomFaultKind.OF_NEMESIS.stream()
                 .map(kind ->
-                        new Key(kind.name(), Syntax.keys(keys(kind)), "The ranges of this fault."))
+                        new Key(kind.text(), Syntax.keys(keys(kind)), "The ranges of this fault."))
                 .toList();
-        return Syntax.either(
-                Syntax.oneOrMore(Syntax.oneOf(NemesisKind.names())), Syntax.keys(kinds));
+        return Syntax.either(Syntax.oneOrMore(Syntax.oneOf(KINDS)), Syntax.keys(kinds));
     }
 
-    private static List<Key> keys(NemesisKind kind) {
+    private static List<Key> keys(RandomFaultKind kind) {
         List<Key> keys = new ArrayList<>(
                 List.of(new Key(Nemesis.LASTS, "How long this fault lasts: a range.")));
         kind.dials()
@@ -197,11 +198,11 @@ public final class NemesisReader {
     }
 
     /** An example for the settings of a kind, with its default range. */
-    private static String example(NemesisKind kind, Span lasts) {
-        NemesisKind.Dial first = kind.dials().isEmpty()
-                ? new NemesisKind.Dial(Nemesis.LASTS, NemesisKind.Unit.DURATION, lasts)
+    private static String example(RandomFaultKind kind, Span lasts) {
+        Dial first = kind.dials().isEmpty()
+                ? new Dial(Nemesis.LASTS, Dial.Unit.DURATION, lasts)
                 : kind.dials().get(0);
-        NemesisKind.Unit unit = first.unit();
+        Dial.Unit unit = first.unit();
         Span usual = first.usual();
         return "such as { " + first.name() + ": " + unit.text(usual.low()) + ".."
                 + unit.text(usual.high()) + " }";
@@ -219,7 +220,7 @@ public final class NemesisReader {
         return between(text, 1, AT_ONCE_AT_MOST);
     }
 
-    private static int between(String text, long low, long high) throws Malformed {
+    static int between(String text, long low, long high) throws Malformed {
         long number = Quantities.whole(text);
         if (number < low || number > high) {
             throw new Malformed(
@@ -269,9 +270,9 @@ public final class NemesisReader {
     }
 
     private void checkCore(Nemesis nemesis) {
-        List<String> ways = NemesisKind.ALL.stream()
-                .filter(NemesisKind::forGood)
-                .map(NemesisKind::name)
+        List<String> ways = RandomFaultKind.OF_NEMESIS.stream()
+                .filter(RandomFaultKind::forGood)
+                .map(RandomFaultKind::text)
                 .toList();
         if (nemesis.core() && ways.stream().noneMatch(way -> nemesis.kinds().containsKey(way))) {
             problems.add(
@@ -305,6 +306,6 @@ public final class NemesisReader {
                 latencies == null ? List.of() : Fields.items(latencies),
                 own.find("reads") == null
                         ? null
-                        : own.read("reads", NemesisKind.Unit::anyShare, new Span(0, 0)));
+                        : own.read("reads", Dial.Unit::anyShare, new Span(0, 0)));
     }
 }

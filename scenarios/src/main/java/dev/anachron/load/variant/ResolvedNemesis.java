@@ -4,11 +4,12 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.nemesis.Dial;
 import dev.anachron.load.nemesis.Nemesis;
 import dev.anachron.load.nemesis.NemesisFaults;
 import dev.anachron.load.nemesis.NemesisFaults.Strike;
-import dev.anachron.load.nemesis.NemesisKind;
 import dev.anachron.load.nemesis.NemesisReader;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.ClusterReader;
 import dev.anachron.load.section.Parties;
@@ -100,7 +101,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
                             Integer.toString(shards.all().get(0).nodes().size()));
             changed = latency(changed, swarm.child("latency"));
             changed = reads(changed, catalogues.workloads(), swarm.child(READS));
-            List<NemesisKind> kinds = kinds(swarm.child("kinds"));
+            List<RandomFaultKind> kinds = kinds(swarm.child("kinds"));
             List<String> core = nemesis.core() ? NemesisFaults.core(shards, random) : List.of();
             if (nemesis.core()) {
                 value("core", inOrder(core, shards));
@@ -177,7 +178,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             if (range == null) {
                 return tree;
             }
-            String reads = NemesisKind.Unit.SHARE.text(chance.between(range.low(), range.high()));
+            String reads = Dial.Unit.SHARE.text(chance.between(range.low(), range.high()));
             value(READS, reads);
             List<String> reading = workloads.stream()
                     .filter(kind ->
@@ -231,15 +232,15 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
          * Switches each kind of fault on or off. At least one stays on, including one that can stop
          * a node if this is required.
          */
-        private List<NemesisKind> kinds(RandomStream chance) {
-            List<NemesisKind> kinds = NemesisKind.ALL.stream()
-                    .filter(kind -> nemesis.kinds().containsKey(kind.name()))
+        private List<RandomFaultKind> kinds(RandomStream chance) {
+            List<RandomFaultKind> kinds = RandomFaultKind.OF_NEMESIS.stream()
+                    .filter(kind -> nemesis.kinds().containsKey(kind.text()))
                     .toList();
             if (!nemesis.swarm().kinds()) {
                 return kinds;
             }
             List<Lot> lots = kinds.stream()
-                    .map(kind -> new Lot(kind, chance.child(kind.name()).nextDouble()))
+                    .map(kind -> new Lot(kind, chance.child(kind.text()).nextDouble()))
                     .toList();
             Lot best = lots.stream()
                     .filter(lot -> lot.kind().forGood() || !nemesis.core())
@@ -252,10 +253,12 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
         }
 
         /** The number that a kind drew when it was switched on or off. */
-        private record Lot(NemesisKind kind, double luck) {}
+        private record Lot(RandomFaultKind kind, double luck) {}
 
-        private List<Tree> faults(List<NemesisKind> kinds, Shards shards, List<String> core) {
-            value("kinds", kinds.stream().map(NemesisKind::name).collect(Collectors.joining(", ")));
+        private List<Tree> faults(List<RandomFaultKind> kinds, Shards shards, List<String> core) {
+            value(
+                    "kinds",
+                    kinds.stream().map(RandomFaultKind::text).collect(Collectors.joining(", ")));
             List<Strike> strikes = new ArrayList<>();
             try {
                 strikes.addAll(NemesisFaults.draw(nemesis, kinds, shards, core, random));
@@ -263,7 +266,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
                 problems.add(section.place(), String.valueOf(e.getMessage()));
             }
             SortedMap<String, Integer> counts = new TreeMap<>();
-            strikes.forEach(strike -> counts.merge(strike.kind().name(), 1, Integer::sum));
+            strikes.forEach(strike -> counts.merge(strike.kind().text(), 1, Integer::sum));
             String byKind = counts.entrySet().stream()
                     .map(entry -> entry.getValue() + " " + entry.getKey())
                     .collect(Collectors.joining(", "));

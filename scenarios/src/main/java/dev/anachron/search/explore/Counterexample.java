@@ -83,7 +83,6 @@ public final class Counterexample {
     }
 
     private static String timeout(NodeId node, Timer timer) {
-        String name = DescriptionParts.of(timer).get(0).text();
-        return "{ on: " + node + ", timer: " + name + " }";
+        return "{ on: " + node + ", timer: " + DescriptionParts.name(timer) + " }";
     }
 }

@@ -56,13 +56,13 @@ final class Prologue {
             Envelope envelope = space.archive().envelope(sent.from(), sent.to(), sent.message());
             flights.sent(sent.from(), sent.to(), envelope.number(), sent.atNanos());
             if (!nodes.contains(sent.from())) {
-                state = with(state.lettersAfter(-1, new Envelope[] {envelope}));
+                state = with(state.envelopesAfter(-1, new Envelope[] {envelope}));
             }
         } else if (event instanceof Delivered delivered) {
             deliver(delivered);
         } else if (event instanceof Dropped dropped && nodes.contains(dropped.to())) {
             int lost = indexOf(dropped.from(), dropped.to(), dropped.message(), dropped);
-            state = with(state.lettersAfter(lost, new Envelope[0]));
+            state = with(state.envelopesAfter(lost, new Envelope[0]));
         } else if (event instanceof TimerFired fired && nodes.contains(fired.node())) {
             Party party = party(fired.node());
             LocalState local = state.locals[party.index];
@@ -78,7 +78,7 @@ final class Prologue {
         NodeId to = event.to();
         Envelope envelope = space.archive().envelope(from, to, event.message());
         if (from.equals(to)) { // an instruction of an operator
-            state = with(state.lettersAfter(-1, new Envelope[] {envelope}));
+            state = with(state.envelopesAfter(-1, new Envelope[] {envelope}));
         } else {
             flights.arrived(from, to, envelope.number(), event.arrivedNanos());
         }

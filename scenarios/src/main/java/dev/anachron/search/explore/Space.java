@@ -54,7 +54,7 @@ final class Space {
         State state = new State(0, locals, new Envelope[0], promises.nothing(), 0, 0, 1);
         for (Party party : parties) {
             Step start = party.start();
-            Envelope[] envelopes = state.lettersAfter(-1, start.sent);
+            Envelope[] envelopes = state.envelopesAfter(-1, start.sent);
             Memory memory = promises.after(state.memory, start.notes);
             locals[party.index] = start.next;
             state = new State(0, locals, envelopes, memory, 0, 0, 1);

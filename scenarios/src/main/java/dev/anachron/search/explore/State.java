@@ -54,7 +54,7 @@ final class State {
         return new State(
                 nextNumber,
                 next,
-                lettersAfter(taken, step.sent),
+                envelopesAfter(taken, step.sent),
                 remembered,
                 timeoutsAfter(step),
                 crashesAfter(step),
@@ -76,7 +76,7 @@ final class State {
     /**
      * The messages after the one at this index is received, if there is one, and these are sent.
      */
-    Envelope[] lettersAfter(int taken, Envelope[] sent) {
+    Envelope[] envelopesAfter(int taken, Envelope[] sent) {
         int left = envelopes.length - (taken < 0 ? 0 : 1);
         Envelope[] after = new Envelope[left + sent.length];
         int count = 0;

@@ -5,7 +5,8 @@ import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Cue;
 import dev.anachron.fault.Targets;
-import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.nemesis.RandomFault;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import java.util.List;
@@ -13,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /** One fault of a {@link FaultPattern}. Its kind, form and role stay the same each time; nodes and lengths are drawn again. */
 final class Action {
-
     private static final Trees TREES = FaultSampler.TREES;
 
     /** The least common multiple of 1 to 8, so that its remainders are even and mostly independent. */
     private static final int FORMS = 840;
 
     private final Configuration configuration;
+    private final TimeScales scales;
     private final RandomStream random;
-    private final Disruption kind;
+    private final RandomFaultKind kind;
     private final Victim victim;
 
     /** Chooses among the forms of its kind. */
@@ -49,19 +50,24 @@ final class Action {
 
     Action(FaultSampler sampler, boolean triggered, @Nullable Tree until) {
         this.configuration = sampler.configuration();
+        this.scales = configuration.scales();
         this.random = sampler.random();
         // A restart right after an event shows whether the node has saved what it did.
         boolean restarts = triggered
-                && configuration.disruptions().contains(Disruption.RESTART)
+                && configuration.kinds().contains(RandomFaultKind.RESTART)
                 && random.chance(0.12);
-        this.kind = restarts ? Disruption.RESTART : random.pick(configuration.disruptions());
+        this.kind = restarts ? RandomFaultKind.RESTART : random.pick(configuration.kinds());
         boolean leads = sampler.vocabulary().cues().contains(Cue.ELECTION);
-        boolean ofFollower = kind == Disruption.TIMEOUT || kind == Disruption.TRANSFER;
+        boolean ofFollower = kind == RandomFaultKind.TIMEOUT || kind == RandomFaultKind.TRANSFER;
+        boolean ofMessages = switch (kind) {
+            case HOLD, LOSS, DELAY, DUPLICATE, REORDER -> true;
+            default -> false;
+        };
         boolean ofAnyParty =
-                kind == Disruption.PAUSE || kind == Disruption.PARTITION || kind.isOfMessages();
+                kind == RandomFaultKind.PAUSE || kind == RandomFaultKind.PARTITION || ofMessages;
         if (ofAnyParty
                 && !configuration.calm().clients().isEmpty()
-                && random.chance(kind == Disruption.PAUSE ? 0.3 : 0.07)) {
+                && random.chance(kind == RandomFaultKind.PAUSE ? 0.3 : 0.07)) {
             this.victim = Victim.CLIENT;
         } else if (restarts || (triggered && random.chance(ofFollower ? 0.15 : 0.65))) {
             this.victim = Victim.IT;
@@ -72,11 +78,11 @@ final class Action {
         }
         this.form = random.nextInt(FORMS);
         List<String> types = sampler.vocabulary().types();
-        this.bothWays = kind.isOfMessages() && random.chance(0.3);
+        this.bothWays = ofMessages && random.chance(0.3);
         this.type = !bothWays && !types.isEmpty() && random.chance(0.4) ? random.pick(types) : null;
         this.scaleNanos = (bothWays && random.chance(0.6)
-                        ? 2 * configuration.scales().timeoutNanos()
-                        : configuration.scales().scaleNanos(random))
+                        ? 2 * scales.timeoutNanos()
+                        : scales.scaleNanos(random))
                 * (until == null ? 1 : 2);
         this.until = kind.lasts() ? until : null;
     }
@@ -88,7 +94,7 @@ final class Action {
      * @param afterNanos the time from the event on
      * @param nodes all nodes in a random order
      */
-    List<Experiment.Strike> strikes(
+    List<RandomFault> strikes(
             long atNanos, Tree.@Nullable Mapping event, long afterNanos, List<String> nodes) {
         String target = target(nodes);
         Object argument = argument(target, nodes);
@@ -98,9 +104,7 @@ final class Action {
                     : List.of(strike(atNanos, event, afterNanos, argument));
         }
         // The target is heard for a little longer than it hears, so that answers to it are caught.
-        long laterNanos = Times.moment(
-                random.between(0, 2 * configuration.scales().gapNanos()),
-                configuration.scales().latencyNanos());
+        long laterNanos = scales.moment(random.between(0, 2 * scales.gapNanos()));
         Tree outgoing = between(messages, target, "all");
         return List.of(
                 strike(atNanos, event, afterNanos, between(messages, "all", target)),
@@ -109,29 +113,15 @@ final class Action {
                         : strike(atNanos, event, afterNanos + laterNanos, outgoing));
     }
 
-    private Experiment.Strike strike(
+    private RandomFault strike(
             long atNanos, Tree.@Nullable Mapping event, long afterNanos, Object argument) {
         Tree when = event == null || afterNanos == 0
                 ? event
                 : event.with(TREES.entry("after", Times.length(afterNanos)));
-        String length = kind.lasts()
-                ? Times.length(random.between(scaleNanos / 3, scaleNanos * 5 / 3))
-                : null;
-        return new Experiment.Strike(
-                atNanos,
-                kind,
-                false,
-                TREES.map(
-                        "at",
-                        Quantities.durationText(atNanos),
-                        "when",
-                        when,
-                        "until",
-                        until,
-                        "for",
-                        length,
-                        kind.text(),
-                        argument));
+        long forNanos = kind.lasts()
+                ? Times.rounded(random.between(scaleNanos / 3, scaleNanos * 5 / 3))
+                : SimTime.NEVER;
+        return new RandomFault(kind, atNanos, when, until, forNanos, argument);
     }
 
     private static Tree between(Tree.Mapping fault, String from, String to) {
@@ -172,7 +162,7 @@ final class Action {
                                         ? spread()
                                         : Times.length(
                                                 form % 5 == 2
-                                                        ? configuration.scales().scaleNanos(random)
+                                                        ? scales.scaleNanos(random)
                                                         : random.between(
                                                                 scaleNanos / 3, scaleNanos))));
             case DUPLICATE ->
@@ -191,15 +181,15 @@ final class Action {
             case MEMBERSHIP -> membership(target, two, nodes);
             case TRANSFER -> target;
             case BYZANTINE -> treason();
+            case CORRUPT, JAM, SLOW ->
+                throw new IllegalStateException("no hunt draws " + kind.text());
         };
     }
 
     private Tree spread() {
         return TREES.map(
                 "uniform",
-                "1us.."
-                        + Times.length(Math.max(
-                                2 * SimTime.MICRO, configuration.scales().scaleNanos(random))));
+                "1us.." + Times.length(Math.max(2 * SimTime.MICRO, scales.scaleNanos(random))));
     }
 
     private @Nullable Object partition(String target, List<String> two, List<String> nodes) {
@@ -235,11 +225,7 @@ final class Action {
                         sign + random.pick(List.of("10%", "50%", "90%")),
                         "back",
                         "step")
-                : TREES.map(
-                        "on",
-                        target,
-                        "jump",
-                        sign + Times.length(configuration.scales().scaleNanos(random)));
+                : TREES.map("on", target, "jump", sign + Times.length(scales.scaleNanos(random)));
     }
 
     private Tree membership(String target, List<String> two, List<String> nodes) {

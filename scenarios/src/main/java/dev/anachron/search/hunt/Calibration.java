@@ -8,6 +8,7 @@ import dev.anachron.engine.SecondLook;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.fault.Cue;
 import dev.anachron.history.Operation;
+import dev.anachron.report.DescriptionParts;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
@@ -22,7 +23,6 @@ import java.util.stream.Stream;
 
 /** Learns from a run without faults what a cluster's time-outs are, and what its clients do. */
 final class Calibration implements Observer {
-
     private static final long LONGEST_NANOS = SimTime.seconds(300);
     private static final int MESSAGES_AT_MOST = 10_000;
     private static final int OPERATIONS = 30;
@@ -39,7 +39,7 @@ final class Calibration implements Observer {
     private final List<NodeId> nodes;
     private final boolean hasClients;
 
-    /** By the class of a timer, the first delays with which nodes set it. */
+    /** By the name of a timer, the first delays with which nodes set it. */
     private final SortedMap<String, List<Long>> delays = new TreeMap<>();
 
     private final List<Operation> operations = new ArrayList<>();
@@ -74,7 +74,7 @@ final class Calibration implements Observer {
                 && delayNanos >= SimTime.MILLI
                 && delayNanos <= TIMEOUT_AT_MOST_NANOS) {
             List<Long> first = delays.computeIfAbsent(
-                    timer.text().split(" ", 2)[0], unused -> new ArrayList<>());
+                    DescriptionParts.name(timer), unused -> new ArrayList<>());
             if (first.size() < OPERATIONS) {
                 first.add(delayNanos);
                 longestNanos = Math.max(longestNanos, median(first));

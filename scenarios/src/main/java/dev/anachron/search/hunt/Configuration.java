@@ -2,6 +2,7 @@ package dev.anachron.search.hunt;
 
 import dev.anachron.base.RandomStream;
 import dev.anachron.load.Draft;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.Parties;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.FailureMode;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param draft the scenario without faults
  * @param calm the set-up from which it was made, with the same parties
- * @param disruptions the kinds of faults that it must survive, each as often as it is to be drawn
+ * @param kinds the kinds of faults that it must survive, each as often as it is to be drawn
  * @param traitors the nodes that may lie
  * @param finalReads whether it ends with reads at every node
  */
@@ -26,7 +28,7 @@ record Configuration(
         Draft draft,
         Setup calm,
         TimeScales scales,
-        List<Disruption> disruptions,
+        List<RandomFaultKind> kinds,
         List<String> traitors,
         boolean finalReads) {
 
@@ -47,10 +49,10 @@ record Configuration(
                     "network.latency", scales.latency(subject.timeoutsNanos.get(0), random));
         }
         // Kinds that the user names are equally important.
-        List<Disruption> disruptions = subject.disruptions.stream()
-                .filter(kind -> kind.isWithin(row.tolerated()))
-                .filter(kind -> kind != Disruption.BYZANTINE || row.traitors() > 0)
-                .filter(kind -> kind != Disruption.POWER_CUT
+        List<RandomFaultKind> kinds = subject.kinds.stream()
+                .filter(kind -> isWithin(kind, row.tolerated()))
+                .filter(kind -> kind != RandomFaultKind.BYZANTINE || row.traitors() > 0)
+                .filter(kind -> kind != RandomFaultKind.POWER_CUT
                         || calm.cluster().work().flushEveryNanos() == 0
                         || row.tolerated().contains(FailureMode.STORAGE_LOSS))
                 .flatMap(kind ->
@@ -63,7 +65,7 @@ record Configuration(
                 Load.drawn(draft, calm, subject, scales, random),
                 calm,
                 scales,
-                disruptions,
+                kinds,
                 (random.chance(0.5) ? nodes : random.shuffled(nodes)).subList(0, row.traitors()),
                 row.promises().stream().anyMatch(RequiredPromises::needsFinalReads));
     }
@@ -81,5 +83,21 @@ record Configuration(
 
     List<String> nodes() {
         return Parties.names(calm.cluster().nodes());
+    }
+
+    private static boolean isWithin(RandomFaultKind kind, Set<FailureMode> tolerated) {
+        return tolerated.containsAll(
+                switch (kind) {
+                    case PARTITION, LOSS -> List.of(FailureMode.LOSS);
+                    case HOLD, REORDER -> List.of(FailureMode.DELAY, FailureMode.REORDERING);
+                    case CRASH, RESTART, POWER_CUT -> List.of(FailureMode.CRASH);
+                    case TIMEOUT, CLOCK -> List.of(FailureMode.WRONG_CLOCKS);
+                    case PAUSE, DELAY, DISK -> List.of(FailureMode.DELAY);
+                    case DUPLICATE -> List.of(FailureMode.DUPLICATION);
+                    case MEMBERSHIP, TRANSFER -> List.of(FailureMode.RECONFIGURATION);
+                    case BYZANTINE -> List.of(FailureMode.TRAITORS);
+                    case CORRUPT, JAM, SLOW ->
+                        throw new IllegalArgumentException("no hunt draws " + kind.text());
+                });
     }
 }

@@ -4,8 +4,8 @@ import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.convergence.Convergence;
 import dev.anachron.load.Draft;
+import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.load.yaml.Quantities;
-import dev.anachron.load.yaml.Tree;
 
 import java.util.Comparator;
 import java.util.List;
@@ -20,21 +20,13 @@ import java.util.stream.Collectors;
  * @param faults in the order of their {@code at}
  * @param endNanos the moment after which no fault begins to wait
  */
-record Experiment(Configuration configuration, long seed, List<Strike> faults, long endNanos) {
+record Experiment(Configuration configuration, long seed, List<RandomFault> faults, long endNanos) {
 
     private static final int KEYS_AT_MOST = 4;
 
-    /**
-     * A fault.
-     *
-     * @param forGood whether it never ends
-     * @param tree the item of {@code faults}
-     */
-    record Strike(long atNanos, Disruption kind, boolean forGood, Tree tree) {}
-
     Experiment {
         faults = faults.stream()
-                .sorted(Comparator.comparingLong(Strike::atNanos))
+                .sorted(Comparator.comparingLong(RandomFault::atNanos))
                 .toList();
     }
 
@@ -47,7 +39,8 @@ record Experiment(Configuration configuration, long seed, List<Strike> faults, l
                         "duration",
                         FaultSampler.TREES.of(Quantities.durationText(
                                 endNanos + 3 * subject.quietNanos() + SimTime.seconds(3))));
-        long lastNanos = faults.stream().mapToLong(Strike::atNanos).reduce(endNanos, Math::max);
+        long lastNanos =
+                faults.stream().mapToLong(RandomFault::atNanos).reduce(endNanos, Math::max);
         Optional<Draft> asWritten =
                 subject.withFinalReads(draft, lastNanos + subject.longestTimeoutNanos());
         if (asWritten.isPresent()) {
@@ -69,6 +62,7 @@ record Experiment(Configuration configuration, long seed, List<Strike> faults, l
                 ? draft
                 : draft.with(
                         "faults",
-                        FaultSampler.TREES.of(faults.stream().map(Strike::tree).toList()));
+                        FaultSampler.TREES.of(
+                                faults.stream().map(RandomFault::tree).toList()));
     }
 }

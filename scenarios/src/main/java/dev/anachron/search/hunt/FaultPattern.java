@@ -2,6 +2,7 @@ package dev.anachron.search.hunt;
 
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.Cue;
+import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One to three faults that strike together, again and again: at random moments, or at a certain kind of event. */
 final class FaultPattern {
-
     private static final Trees TREES = FaultSampler.TREES;
 
     private final Configuration configuration;
@@ -58,13 +58,13 @@ final class FaultPattern {
                         random.pick(vocabulary.types()));
     }
 
-    List<Experiment.Strike> strikes(long fromNanos, long spanNanos, int times) {
-        List<Experiment.Strike> strikes = new ArrayList<>();
+    List<RandomFault> strikes(long fromNanos, long spanNanos, int times) {
+        List<RandomFault> strikes = new ArrayList<>();
         long firstNanos = fromNanos + (random.chance(0.5) ? 0 : random.between(0, spanNanos / 2));
         for (int i = 1; i <= times; i++) {
-            long atNanos = Times.moment(
-                    each || i == 1 ? firstNanos : fromNanos + random.between(0, spanNanos),
-                    configuration.scales().latencyNanos());
+            long atNanos = configuration
+                    .scales()
+                    .moment(each || i == 1 ? firstNanos : fromNanos + random.between(0, spanNanos));
             Tree.Mapping when =
                     event != null && each && i > 1 ? event.with(TREES.entry("nth", i)) : event;
             long laterNanos = random.between(0, afterNanos);

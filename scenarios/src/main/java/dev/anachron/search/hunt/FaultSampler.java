@@ -1,9 +1,11 @@
 package dev.anachron.search.hunt;
 
 import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
 import dev.anachron.fault.Targets;
+import dev.anachron.load.nemesis.RandomFault;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.Parties;
-import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.Place;
 
@@ -38,7 +40,7 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
 
     /** An experiment that is the same as another one up to a moment, and has other faults from then on. */
     Experiment continued(Experiment parent, long fromNanos) {
-        List<Experiment.Strike> before = parent.faults().stream()
+        List<RandomFault> before = parent.faults().stream()
                 .filter(strike -> strike.atNanos() <= fromNanos && !strike.forGood())
                 .toList();
         return drawn(
@@ -58,13 +60,11 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
                 continued.endNanos());
     }
 
-    private Experiment drawn(
-            long seed, List<Experiment.Strike> before, long fromNanos, long spanNanos) {
-        List<Experiment.Strike> faults = new ArrayList<>(before);
+    private Experiment drawn(long seed, List<RandomFault> before, long fromNanos, long spanNanos) {
+        List<RandomFault> faults = new ArrayList<>(before);
         long gaps = Math.max(1, spanNanos / configuration.scales().gapNanos());
-        int patterns = configuration.disruptions().isEmpty()
-                ? 0
-                : random.pick(List.of(1, 2, 2, 3, 3, 4, 5));
+        int patterns =
+                configuration.kinds().isEmpty() ? 0 : random.pick(List.of(1, 2, 2, 3, 3, 4, 5));
         for (int i = 0; i < patterns; i++) {
             int times = (int) random.between(1, Math.max(2, Math.min(20, 3 * gaps / patterns)));
             faults.addAll(new FaultPattern(this).strikes(fromNanos, spanNanos, times));
@@ -72,10 +72,9 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         if (before.isEmpty()) {
             faults.addAll(0, background(fromNanos, spanNanos));
         }
-        limit(faults, Disruption.DUPLICATE);
-        limit(faults, Disruption.BYZANTINE);
-        long endNanos =
-                Times.moment(fromNanos + spanNanos, configuration.scales().latencyNanos());
+        limit(faults, RandomFaultKind.DUPLICATE);
+        limit(faults, RandomFaultKind.BYZANTINE);
+        long endNanos = configuration.scales().moment(fromNanos + spanNanos);
         if (!configuration.finalReads() && random.chance(0.3)) {
             faults.addAll(forGood(fromNanos + spanNanos / 2, endNanos));
         }
@@ -83,14 +82,15 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
     }
 
     /** Mild faults of all links that last as long as the others strike, so that they coincide with each of them. */
-    private List<Experiment.Strike> background(long fromNanos, long spanNanos) {
+    private List<RandomFault> background(long fromNanos, long spanNanos) {
         TimeScales scales = configuration.scales();
-        long atNanos = Times.moment(fromNanos, scales.latencyNanos());
-        List<Experiment.Strike> strikes = new ArrayList<>();
-        for (Disruption kind : List.of(Disruption.LOSS, Disruption.DUPLICATE, Disruption.REORDER)) {
-            if (configuration.disruptions().contains(kind) && random.chance(0.2)) {
+        long atNanos = scales.moment(fromNanos);
+        List<RandomFault> strikes = new ArrayList<>();
+        for (RandomFaultKind kind :
+                List.of(RandomFaultKind.LOSS, RandomFaultKind.DUPLICATE, RandomFaultKind.REORDER)) {
+            if (configuration.kinds().contains(kind) && random.chance(0.2)) {
                 String share = random.pick(
-                        kind == Disruption.DUPLICATE
+                        kind == RandomFaultKind.DUPLICATE
                                 ? List.of("30%", "80%")
                                 : List.of("10%", "30%"));
                 String by = switch (kind) {
@@ -98,25 +98,19 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
                     case REORDER -> "0ms.." + Times.length(scales.scaleNanos(random));
                     default -> null;
                 };
-                strikes.add(new Experiment.Strike(
-                        atNanos,
+                strikes.add(new RandomFault(
                         kind,
-                        false,
-                        TREES.map(
-                                "at",
-                                Quantities.durationText(atNanos),
-                                "for",
-                                Times.length(spanNanos),
-                                kind.text(),
-                                TREES.map("share", share, "by", by))));
+                        atNanos,
+                        Times.rounded(spanNanos),
+                        TREES.map("share", share, "by", by)));
             }
         }
         return strikes;
     }
 
     /** Keeps the first few of a kind. Each fault that duplicates or replays messages also copies the copies of the others. */
-    private static void limit(List<Experiment.Strike> faults, Disruption kind) {
-        List<Experiment.Strike> surplus = faults.stream()
+    private static void limit(List<RandomFault> faults, RandomFaultKind kind) {
+        List<RandomFault> surplus = faults.stream()
                 .filter(strike -> strike.kind() == kind)
                 .skip(COPYING_AT_MOST)
                 .toList();
@@ -124,9 +118,10 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
     }
 
     /** Faults that leave a minority broken (TigerBeetle, "Simulation Testing For Liveness", 2023). */
-    private List<Experiment.Strike> forGood(long fromNanos, long untilNanos) {
-        List<Disruption> ways = Stream.of(Disruption.CRASH, Disruption.PAUSE, Disruption.PARTITION)
-                .filter(configuration.disruptions()::contains)
+    private List<RandomFault> forGood(long fromNanos, long untilNanos) {
+        List<RandomFaultKind> ways = Stream.of(
+                        RandomFaultKind.CRASH, RandomFaultKind.PAUSE, RandomFaultKind.PARTITION)
+                .filter(configuration.kinds()::contains)
                 .toList();
         int spare =
                 ways.isEmpty() ? 0 : Math.max(0, RequiredPromises.spareNodes(configuration.calm()));
@@ -135,20 +130,17 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
                                 .nodes()))
                 .subList(0, spare);
         boolean partial = RequiredPromises.liveness(configuration.calm()).despitePartialLinks();
-        List<Experiment.Strike> strikes = new ArrayList<>();
+        List<RandomFault> strikes = new ArrayList<>();
         for (String victim : victims) {
-            long atNanos = Times.moment(
-                    random.between(Math.min(fromNanos, untilNanos), untilNanos),
-                    configuration.scales().latencyNanos());
-            Disruption way = partial && random.chance(0.6) && ways.contains(Disruption.PARTITION)
-                    ? Disruption.PARTITION
-                    : random.pick(ways);
-            Object argument = way == Disruption.PARTITION ? cut(victim, partial) : victim;
-            strikes.add(new Experiment.Strike(
-                    atNanos,
-                    way,
-                    true,
-                    TREES.map("at", Quantities.durationText(atNanos), way.text(), argument)));
+            long atNanos = configuration
+                    .scales()
+                    .moment(random.between(Math.min(fromNanos, untilNanos), untilNanos));
+            RandomFaultKind way =
+                    partial && random.chance(0.6) && ways.contains(RandomFaultKind.PARTITION)
+                            ? RandomFaultKind.PARTITION
+                            : random.pick(ways);
+            Object argument = way == RandomFaultKind.PARTITION ? cut(victim, partial) : victim;
+            strikes.add(new RandomFault(way, atNanos, SimTime.NEVER, argument));
         }
         return strikes;
     }

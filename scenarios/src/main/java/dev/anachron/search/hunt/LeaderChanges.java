@@ -1,9 +1,11 @@
 package dev.anachron.search.hunt;
 
 import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
 import dev.anachron.fault.Cue;
 import dev.anachron.fault.Targets;
-import dev.anachron.load.yaml.Quantities;
+import dev.anachron.load.nemesis.RandomFault;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.spi.Request;
@@ -27,33 +29,30 @@ record LeaderChanges(Configuration configuration, RandomStream random) {
 
     static boolean arePossible(Configuration configuration, Vocabulary vocabulary) {
         return vocabulary.cues().contains(Cue.ELECTION)
-                && configuration.disruptions().contains(Disruption.PARTITION)
+                && configuration.kinds().contains(RandomFaultKind.PARTITION)
                 && configuration.nodes().size() > 2
                 && !configuration.calm().cluster().shards().divided();
     }
 
     Experiment experiment() {
         long timeoutNanos = configuration.scales().timeoutNanos();
-        long atNanos = moment(random.between(timeoutNanos / 2, 3 * timeoutNanos));
+        long atNanos =
+                configuration.scales().moment(random.between(timeoutNanos / 2, 3 * timeoutNanos));
         boolean handsOver = configuration
-                        .disruptions()
-                        .containsAll(List.of(Disruption.HOLD, Disruption.TRANSFER))
+                        .kinds()
+                        .containsAll(List.of(RandomFaultKind.HOLD, RandomFaultKind.TRANSFER))
                 && !configuration.calm().clients().isEmpty()
                 && random.chance(0.4);
         return new Experiment(
                 configuration,
                 random.between(1, 999_999),
                 handsOver ? handovers(atNanos) : partitions(atNanos),
-                moment(atNanos + 8 * timeoutNanos));
-    }
-
-    private long moment(long nanos) {
-        return Times.moment(nanos, configuration.scales().latencyNanos());
+                configuration.scales().moment(atNanos + 8 * timeoutNanos));
     }
 
     /** Each leader is cut off until the next is elected, and may keep a change of members to itself. */
-    private List<Experiment.Strike> partitions(long atNanos) {
-        List<Experiment.Strike> strikes = new ArrayList<>();
+    private List<RandomFault> partitions(long atNanos) {
+        List<RandomFault> strikes = new ArrayList<>();
         long elections = random.between(2, 5);
         for (int nth = 0; nth <= elections; nth++) {
             Tree.Mapping when =
@@ -64,48 +63,44 @@ record LeaderChanges(Configuration configuration, RandomStream random) {
                         Times.length(
                                 random.between(0, 10 * configuration.scales().latencyNanos()))));
             }
-            Tree.Mapping start = TREES.map("at", Quantities.durationText(atNanos), "when", when);
             String leader = when == null ? "leader" : Targets.IT;
             List<String> side = configuration.nodes().size() > 3 && random.chance(0.5)
                     ? List.of(leader, random.pick(configuration.nodes()))
                     : List.of(leader);
-            Tree.Mapping cut = start.with(TREES.entry("until", ELECTION))
-                    .with(TREES.entry(
-                            "for", Times.length(3 * configuration.scales().timeoutNanos())));
-            strikes.add(strike(
-                    atNanos, cut, Disruption.PARTITION, List.of(side, List.of(Targets.OTHERS))));
-            if (configuration.disruptions().contains(Disruption.MEMBERSHIP) && random.chance(0.5)) {
+            long forNanos = Times.rounded(3 * configuration.scales().timeoutNanos());
+            List<List<String>> sides = List.of(side, List.of(Targets.OTHERS));
+            strikes.add(new RandomFault(
+                    RandomFaultKind.PARTITION, atNanos, when, ELECTION, forNanos, sides));
+            if (configuration.kinds().contains(RandomFaultKind.MEMBERSHIP) && random.chance(0.5)) {
                 Tree change = TREES.map(
                         random.chance(0.8) ? "remove" : "add", random.pick(configuration.nodes()));
-                strikes.add(strike(atNanos, start, Disruption.MEMBERSHIP, change));
+                strikes.add(new RandomFault(
+                        RandomFaultKind.MEMBERSHIP, atNanos, when, null, SimTime.NEVER, change));
             }
         }
         return strikes;
     }
 
     /** Each leader hands over while it works on a request, and gets the other nodes' messages only later. */
-    private List<Experiment.Strike> handovers(long fromNanos) {
-        List<Experiment.Strike> strikes = new ArrayList<>();
+    private List<RandomFault> handovers(long fromNanos) {
+        List<RandomFault> strikes = new ArrayList<>();
         long timeoutNanos = configuration.scales().timeoutNanos();
         long atNanos = fromNanos;
         for (int i = 0; i < HANDOVERS; i++) {
             long forNanos = random.between(timeoutNanos / 4, timeoutNanos);
-            Tree.Mapping start = TREES.map("at", Quantities.durationText(atNanos), "when", REQUEST);
-            strikes.add(strike(
+            Tree toLeader = TREES.map("from", "all", "to", "leader");
+            String next = random.pick(configuration.nodes());
+            strikes.add(new RandomFault(
+                    RandomFaultKind.HOLD,
                     atNanos,
-                    start.with(TREES.entry("for", Times.length(forNanos))),
-                    Disruption.HOLD,
-                    TREES.map("from", "all", "to", "leader")));
-            strikes.add(strike(
-                    atNanos, start, Disruption.TRANSFER, random.pick(configuration.nodes())));
-            atNanos = moment(atNanos + forNanos + timeoutNanos / 2);
+                    REQUEST,
+                    null,
+                    Times.rounded(forNanos),
+                    toLeader));
+            strikes.add(new RandomFault(
+                    RandomFaultKind.TRANSFER, atNanos, REQUEST, null, SimTime.NEVER, next));
+            atNanos = configuration.scales().moment(atNanos + forNanos + timeoutNanos / 2);
         }
         return strikes;
-    }
-
-    private static Experiment.Strike strike(
-            long atNanos, Tree.Mapping times, Disruption kind, Object argument) {
-        return new Experiment.Strike(
-                atNanos, kind, false, times.with(TREES.entry(kind.text(), argument)));
     }
 }

@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Runs the rounds of a hunt, on whichever machine. */
 final class Rounds implements Tasks<Round, Round.Result> {
-
     private static final int PATIENCE_SECONDS = 15;
 
     private final Draft written;
@@ -48,10 +47,10 @@ final class Rounds implements Tasks<Round, Round.Result> {
     @Override
     public Round.Result result(Round round) {
         long begunNanos = System.nanoTime();
-        RoundRunner search = new RoundRunner(subject, round);
-        running.put(round.index(), search);
+        RoundRunner runner = new RoundRunner(subject, round);
+        running.put(round.index(), runner);
         try {
-            return search.run(
+            return runner.run(
                     () -> !over
                             && System.nanoTime() - begunNanos < round.nanos()
                             && watcher.goesOn(),
@@ -63,17 +62,17 @@ final class Rounds implements Tasks<Round, Round.Result> {
 
     @Override
     public Round.Result givenUp(Round round) {
-        RoundRunner search = running.get(round.index());
-        return search == null
+        RoundRunner runner = running.get(round.index());
+        return runner == null
                 ? new Round.Result(new HuntStatistics(), List.of())
-                : search.hung("virtual time has stood still for " + PATIENCE_SECONDS
+                : runner.hung("virtual time has stood still for " + PATIENCE_SECONDS
                         + " s of real time; does a handler loop for ever?");
     }
 
     @Override
     public boolean progresses(Round round) {
-        RoundRunner search = running.get(round.index());
-        return search == null || search.progresses();
+        RoundRunner runner = running.get(round.index());
+        return runner == null || runner.progresses();
     }
 
     @Override

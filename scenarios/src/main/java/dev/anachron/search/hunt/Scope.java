@@ -1,5 +1,7 @@
 package dev.anachron.search.hunt;
 
+import dev.anachron.load.nemesis.RandomFaultKind;
+
 import java.io.Serializable;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +19,7 @@ import java.util.TreeMap;
  * @param all whether the hunt goes on after its first finding
  */
 public record Scope(
-        List<Disruption> faults,
+        List<RandomFaultKind> faults,
         List<Integer> nodes,
         List<String> promises,
         List<Part> kept,

@@ -15,6 +15,7 @@ import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.SingleClients;
 import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.ClusterReader;
 import dev.anachron.load.section.FinalReadsReader;
 import dev.anachron.load.yaml.Quantities;
@@ -44,7 +45,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The scenario that is hunted in, without its faults, and what a calm run of it has shown. It is immutable. */
 final class Subject {
-
     /** The keys that a hunt replaces, and those that describe other runs. */
     private static final List<String> REPLACED = List.of(
             "faults",
@@ -87,7 +87,7 @@ final class Subject {
     /** The values of the settings that may change. */
     final Map<String, List<String>> varied;
 
-    final List<Disruption> disruptions;
+    final List<RandomFaultKind> kinds;
 
     /** Whether the protocol itself states all promises that are judged. Otherwise they may rely on more of the scenario. */
     final boolean stated;
@@ -124,7 +124,7 @@ final class Subject {
                 && requiredPromises.rows(calm).stream().allMatch(RequiredPromises.Row::stated);
         this.sizes = sizes();
         this.varied = varied();
-        this.disruptions = scope.faults().isEmpty() ? disruptions() : scope.faults();
+        this.kinds = scope.faults().isEmpty() ? kinds() : scope.faults();
     }
 
     private static List<Expectation> expectations(Draft written) {
@@ -308,7 +308,7 @@ final class Subject {
     }
 
     /** Instructions of an operator are used only if a node heeds them in a calm run. */
-    private List<Disruption> disruptions() {
+    private List<RandomFaultKind> kinds() {
         long atNanos = 4 * longestTimeoutNanos();
         List<PlannedFault> instructions = new ArrayList<>();
         for (NodeId node : calm.cluster().nodes().stream().limit(2).toList()) {
@@ -337,11 +337,13 @@ final class Subject {
         } catch (SimulationException e) {
             // The hunt will report it, with the smallest scenario.
         }
-        return Stream.of(Disruption.values())
-                .filter(kind -> kind != Disruption.TRANSFER || heeded.contains(FaultType.TRANSFER))
-                .filter(kind -> kind != Disruption.MEMBERSHIP || heeded.contains(FaultType.REMOVAL))
+        return RandomFaultKind.OF_HUNT.stream()
                 .filter(kind ->
-                        kind != Disruption.DISK || calm.cluster().protocol().usesDisks())
+                        kind != RandomFaultKind.TRANSFER || heeded.contains(FaultType.TRANSFER))
+                .filter(kind ->
+                        kind != RandomFaultKind.MEMBERSHIP || heeded.contains(FaultType.REMOVAL))
+                .filter(kind -> kind != RandomFaultKind.DISK
+                        || calm.cluster().protocol().usesDisks())
                 .toList();
     }
 }

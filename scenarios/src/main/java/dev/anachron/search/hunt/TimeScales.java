@@ -1,6 +1,7 @@
 package dev.anachron.search.hunt;
 
 import dev.anachron.base.RandomStream;
+import dev.anachron.base.SimTime;
 import dev.anachron.load.yaml.Tree;
 
 import java.util.List;
@@ -55,5 +56,10 @@ record TimeScales(long timeoutNanos, long latencyNanos, long gapNanos) {
                         FaultSampler.TREES.map(
                                 "median", Times.length(nanos / 2), "p99", Times.length(nanos * 8)));
         };
+    }
+
+    /** A moment, cut to whole milliseconds if the network takes one, and otherwise to microseconds. */
+    long moment(long nanos) {
+        return nanos - nanos % (latencyNanos >= SimTime.MILLI ? SimTime.MILLI : SimTime.MICRO);
     }
 }

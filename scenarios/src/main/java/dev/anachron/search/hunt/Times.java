@@ -5,7 +5,6 @@ import dev.anachron.load.yaml.Quantities;
 
 /** Times that people can read. */
 final class Times {
-
     private Times() {}
 
     /** To two significant digits, and at least a microsecond. */
@@ -20,10 +19,5 @@ final class Times {
     /** A length in the notation of scenarios. */
     static String length(long nanos) {
         return Quantities.durationText(rounded(nanos));
-    }
-
-    /** A moment, cut to whole milliseconds if the network takes one, and otherwise to microseconds. */
-    static long moment(long nanos, long latencyNanos) {
-        return nanos - nanos % (latencyNanos >= SimTime.MILLI ? SimTime.MILLI : SimTime.MICRO);
     }
 }

@@ -120,7 +120,7 @@ class ExplorerTest {
 
     /** On the way back other nodes have the new version than on the way there. */
     @Test
-    void eachUpgradeAndEachWayBackHasStages() throws Exception {
+    void eachUpgradeAndEachWayBackHasVersionMixes() throws Exception {
         assertThat(VersionMix.of(
                                 yaml(
                                         "small-election",

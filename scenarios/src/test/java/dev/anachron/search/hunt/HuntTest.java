@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.load.Draft;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.protocol.raft.RaftProtocol;
 import dev.anachron.scenario.Expectation;
@@ -120,7 +121,7 @@ class HuntTest {
     @Test
     void theUserCanNarrowIt() throws Exception {
         Scope scope = new Scope(
-                List.of(Disruption.PAUSE),
+                List.of(RandomFaultKind.PAUSE),
                 List.of(7),
                 List.of("durability"),
                 List.of(),

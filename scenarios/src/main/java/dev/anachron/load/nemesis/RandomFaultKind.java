@@ -1,0 +1,85 @@
+package dev.anachron.load.nemesis;
+
+import dev.anachron.spi.Spelling;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The kinds of faults that a nemesis or a hunt draws. A hunt's draws depend on their order. */
+public enum RandomFaultKind {
+    PARTITION(10, InNemesis.FOR_GOOD),
+    HOLD(8, InNemesis.UNUSED),
+    CRASH(6, InNemesis.FOR_GOOD),
+    RESTART(4, InNemesis.UNUSED),
+    POWER_CUT(1, InNemesis.FOR_GOOD),
+    TIMEOUT(8, InNemesis.UNUSED),
+    PAUSE(3, InNemesis.FOR_GOOD),
+    LOSS(4, InNemesis.DISTURBS, Dial.SHARE),
+    DELAY(4, InNemesis.DISTURBS, Dial.BY),
+    DUPLICATE(3, InNemesis.DISTURBS, Dial.SHARE),
+    REORDER(1, InNemesis.DISTURBS, Dial.SHARE),
+    CLOCK(2, InNemesis.DISTURBS, Dial.DRIFT, Dial.JUMP),
+    DISK(1, InNemesis.TAKES_OUT, Dial.SLOW),
+    MEMBERSHIP(5, InNemesis.UNUSED),
+    TRANSFER(3, InNemesis.UNUSED),
+    BYZANTINE(15, InNemesis.UNUSED),
+    CORRUPT(0, InNemesis.DISTURBS, Dial.SHARE),
+    JAM(0, InNemesis.TAKES_OUT),
+    SLOW(0, InNemesis.DISTURBS, Dial.TIMES);
+
+    public static final List<RandomFaultKind> OF_HUNT =
+            Stream.of(values()).filter(kind -> kind.weight > 0).toList();
+
+    /** In alphabetical order. */
+    public static final List<RandomFaultKind> OF_NEMESIS = Stream.of(values())
+            .filter(kind -> kind.inNemesis != InNemesis.UNUSED)
+            .sorted(Comparator.comparing(RandomFaultKind::text))
+            .toList();
+
+    private enum InNemesis {
+        UNUSED,
+        DISTURBS,
+        TAKES_OUT,
+        FOR_GOOD
+    }
+
+    /** How often a hunt draws it, compared with the others. */
+    public final int weight;
+
+    private final InNemesis inNemesis;
+    private final String text = Spelling.of(this);
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+    private final List<Dial> dials;
+
+    RandomFaultKind(int weight, InNemesis inNemesis, Dial... dials) {
+        this.weight = weight;
+        this.inNemesis = inNemesis;
+        this.dials = List.of(dials);
+    }
+
+    /** Its key in {@code faults}. */
+    public String text() {
+        return text;
+    }
+
+    /** The settings that a nemesis draws. */
+    public List<Dial> dials() {
+        return dials;
+    }
+
+    /** Whether its victims are down or cut off, so that they are no survivors of a nemesis. */
+    public boolean takesOut() {
+        return inNemesis == InNemesis.TAKES_OUT || forGood();
+    }
+
+    /** Whether a nemesis may let it last for ever, for nodes that stay broken. */
+    public boolean forGood() {
+        return inNemesis == InNemesis.FOR_GOOD;
+    }
+
+    public boolean lasts() {
+        return this != RESTART && this != TIMEOUT && this != MEMBERSHIP && this != TRANSFER;
+    }
+}
