@@ -1,26 +1,20 @@
 package dev.anachron.cli;
 
 import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.text.Nearest;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron help run}: the same text as {@code anachron run --help}. */
 @Command(name = "help", description = "Shows all commands, or the options of one.")
-final class HelpCommand implements Callable<Integer> {
+final class HelpCommand extends Subcommand {
     @Parameters(paramLabel = "COMMAND", arity = "0..1", description = "Such as run.")
     @Nullable
     String command;
-
-    @Spec
-    CommandSpec spec;
 
     @Override
     public Integer call() {
@@ -28,10 +22,8 @@ final class HelpCommand implements Callable<Integer> {
         CommandLine one = command == null ? all : all.getSubcommands().get(command);
         if (one == null) {
             List<String> names = List.copyOf(all.getSubcommands().keySet());
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "unknown command '" + command + "'"
-                            + Nearest.expectation(String.valueOf(command), names));
+            throw usage("unknown command '" + command + "'"
+                    + Nearest.expectation(String.valueOf(command), names));
         }
         one.usage(spec.commandLine().getOut());
         return Exit.OK;

@@ -1,5 +1,7 @@
 package dev.anachron.cli;
 
+import dev.anachron.result.ShutdownHook;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +39,7 @@ public final class Jar {
             Main.main(args);
             return;
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(java)));
+        ShutdownHook.add(() -> end(java));
         System.exit(java.waitFor());
     }
 

@@ -6,9 +6,7 @@ import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Changes;
-import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Problems;
-import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
@@ -94,19 +92,6 @@ public final class Draft {
                 new Source("what was found", yaml()), Overrides.NONE, catalogues);
     }
 
-    /**
-     * The nanoseconds of a duration such as {@code 300ms}.
-     *
-     * @throws IllegalArgumentException if it is not a duration
-     */
-    public static long nanos(String duration) {
-        try {
-            return Quantities.duration(duration);
-        } catch (Malformed e) {
-            throw new IllegalArgumentException(e.text(), e);
-        }
-    }
-
     private static Tree parsed(String path, String yaml) {
         Problems problems = new Problems();
         Tree tree = TreeParser.parseTyped(path, yaml, HERE, problems);
@@ -114,6 +99,11 @@ public final class Draft {
             throw new IllegalArgumentException(problems.all().toString());
         }
         return tree;
+    }
+
+    /** The seed of a draft that names one. */
+    public long seed() {
+        return Long.parseLong(text("seed"));
     }
 
     public String yaml() {

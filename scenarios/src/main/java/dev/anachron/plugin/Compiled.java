@@ -1,5 +1,6 @@
 package dev.anachron.plugin;
 
+import dev.anachron.program.TemporaryFolders;
 import dev.anachron.spi.Protocol;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
@@ -13,11 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -114,11 +113,7 @@ final class Compiled implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        for (Path folder : folders) {
-            try (Stream<Path> all = Files.walk(folder)) {
-                all.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-            }
-        }
+    public void close() {
+        folders.forEach(TemporaryFolders::delete);
     }
 }

@@ -2,7 +2,6 @@ package dev.anachron.program;
 
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.guest.Sandbox;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -98,22 +97,21 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         if (!begin(file).equals("\u007fELF")) {
             return false;
         }
-        try (var in = Files.newInputStream(file)) {
-            // Both the name of the dynamic loader and Go's note are near the beginning.
-            String head = new String(in.readNBytes(1 << 16), StandardCharsets.ISO_8859_1);
-            return !head.contains("/ld-") || head.contains("\4\0\0\0Go\0\0");
-        } catch (IOException e) {
-            return false;
-        }
+        // Both the name of the dynamic loader and Go's note are near the beginning.
+        String head = head(file, 1 << 16);
+        return !head.contains("/ld-") || head.contains("\4\0\0\0Go\0\0");
     }
 
     /** The first four bytes; empty if there are none. */
     static String begin(Path file) {
-        byte[] first = new byte[4];
+        String first = head(file, 4);
+        return first.length() < 4 ? "" : first;
+    }
+
+    /** At most this many bytes from the beginning; empty if the file cannot be read. */
+    private static String head(Path file, int bytes) {
         try (var in = Files.newInputStream(file)) {
-            return in.readNBytes(first, 0, first.length) < first.length
-                    ? ""
-                    : new String(first, StandardCharsets.ISO_8859_1);
+            return new String(in.readNBytes(bytes), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return "";
         }
@@ -130,12 +128,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
     }
 
     private static String firstLine(Path file) {
-        try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
-            char[] begin = new char[SHOWN];
-            return new String(begin, 0, Math.max(0, in.read(begin))).split("\n", 2)[0];
-        } catch (IOException e) {
-            return "";
-        }
+        return head(file, SHOWN).split("\n", 2)[0];
     }
 
     /** Checks the first bytes, since some systems call every file executable. */

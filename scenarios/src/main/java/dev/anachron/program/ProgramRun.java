@@ -3,6 +3,7 @@ package dev.anachron.program;
 import dev.anachron.base.NodeId;
 import dev.anachron.guest.Guest;
 import dev.anachron.guest.Sandbox;
+import dev.anachron.result.ShutdownHook;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
@@ -32,8 +33,7 @@ final class ProgramRun implements Protocol {
     private static final Set<ProgramRun> ALL = ConcurrentHashMap.newKeySet();
 
     static {
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> ALL.forEach(ProgramRun::end), "programs"));
+        ShutdownHook.add(() -> ALL.forEach(ProgramRun::end));
     }
 
     private final ProgramProtocol protocol;

@@ -49,11 +49,8 @@ final class RunningProgram implements Guest {
     private static final int PIPE_HOLDS = 4096;
 
     private static final ScheduledExecutorService WATCH =
-            Executors.newSingleThreadScheduledExecutor(work -> {
-                Thread thread = new Thread(work, "programs that do not read");
-                thread.setDaemon(true);
-                return thread;
-            });
+            Executors.newSingleThreadScheduledExecutor(
+                    new DaemonThreads("programs that do not read"));
 
     private final Process process;
     private final OutputStream input;

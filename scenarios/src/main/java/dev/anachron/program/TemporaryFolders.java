@@ -1,5 +1,7 @@
 package dev.anachron.program;
 
+import dev.anachron.result.ShutdownHook;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,18 +10,18 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Folders for what programs need while they run. */
-final class TemporaryFolders {
+/** Folders for what programs and compiled protocols need while they run. */
+public final class TemporaryFolders {
     private TemporaryFolders() {}
 
     /** A new one that is deleted when Java ends. */
     static Path untilExit(String name) throws IOException {
         Path folder = Files.createTempDirectory(name);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder), name));
+        ShutdownHook.add(() -> delete(folder));
         return folder;
     }
 
-    static void delete(Path folder) {
+    public static void delete(Path folder) {
         try (Stream<Path> all = Files.walk(folder)) {
             all.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
         } catch (IOException | UncheckedIOException e) {

@@ -3,10 +3,10 @@ package dev.anachron.program;
 import dev.anachron.base.NodeId;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
+import dev.anachron.spi.Spelling;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** The neighbours for Maelstrom's broadcast workload (its workload/broadcast.clj). */
@@ -25,7 +25,7 @@ public enum Topology {
     TREE4;
 
     String text() {
-        return name().toLowerCase(Locale.ROOT);
+        return Spelling.of(this);
     }
 
     /** The names of all. */
@@ -53,7 +53,7 @@ public enum Topology {
 
     /** The body of the message that tells a node its neighbours. */
     static JsonObject message(String name, List<NodeId> nodes) {
-        Topology topology = valueOf(name.toUpperCase(Locale.ROOT));
+        Topology topology = Spelling.constant(Topology.class, name);
         JsonObject neighbours = new JsonObject();
         for (int i = 0; i < nodes.size(); i++) {
             int node = i;

@@ -4,7 +4,7 @@ import dev.anachron.base.Digits;
 import dev.anachron.cli.bench.SweepTiming.Scaling;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.ProgressLine;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.result.MadeBy;
@@ -12,12 +12,8 @@ import dev.anachron.run.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron bench}: measures the speed of the simulation on this machine. */
 @Command(
@@ -28,7 +24,7 @@ import picocli.CommandLine.Spec;
                     + " use the ratio to a plain Java PriorityQueue with 100 entries, which is"
                     + " measured alternately. The trace is the same everywhere."
         })
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends Subcommand {
     private static final int SECONDS = 5;
     private static final int TURNS = 36;
 
@@ -48,63 +44,55 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print a JSON object.")
     boolean json;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
         if (seconds < 0) {
-            throw new ParameterException(
-                    spec.commandLine(), "--seconds is 0 or more, not " + seconds);
+            throw usage("--seconds is 0 or more, not " + seconds);
         }
-        Terminal terminal = Terminal.of(spec.commandLine());
         if (sweep) {
-            return sweep(terminal);
+            return sweep();
         }
         List<Measured> all = new ArrayList<>();
         if (!json) {
-            terminal.out().println("Anachron " + Version.text() + " · " + machine());
+            line("Anachron " + Version.text() + " · " + machine());
         }
         List<Benchmark> benchmarks = Benchmark.all();
-        ProgressLine progress = new ProgressLine(terminal, benchmarks.size());
+        ProgressLine progress = new ProgressLine(terminal());
         for (Benchmark benchmark : benchmarks) {
-            progress.starts(all.size(), benchmark.name());
+            progress.starts(all.size(), benchmarks.size(), benchmark.name());
             Measured measured = new Timing(seconds).measure(benchmark);
-            progress.ended(all.size(), benchmark.name(), measured.run().events() + " events");
+            String events = measured.run().events() + " events";
+            progress.ended(all.size(), benchmarks.size(), benchmark.name(), events);
             all.add(measured);
             if (!json) {
                 progress.erase();
-                print(measured, terminal);
+                print(measured);
             }
         }
         if (json) {
-            terminal.out().println(Document.of(all));
+            line(Document.of(all));
         }
         return Exit.OK;
     }
 
     /** Measures a sweep. With the default, each turn takes about 1/20 s per thread. */
-    private int sweep(Terminal terminal) throws Exception {
+    private int sweep() throws Exception {
         int processors = Runtime.getRuntime().availableProcessors();
         Scaling scaling = new SweepTiming(TURNS, Math.max(1, seconds)).measure(processors);
         if (json) {
-            terminal.out().println(Document.of(scaling));
+            line(Document.of(scaling));
             return Exit.OK;
         }
-        terminal.out().println("Anachron " + Version.text() + " · " + machine());
-        terminal.out().println();
-        terminal.out()
-                .println(terminal.bold(SweepTiming.SCENARIO)
-                        + " from many seeds, simulated and judged");
-        terminal.out()
-                .println("  1 thread   " + fixed(scaling.alone()) + " runs a second, "
-                        + fixed(scaling.aloneAtBest()) + " in the quickest turn");
-        terminal.out()
-                .println("  " + scaling.threads() + " threads  " + fixed(scaling.together())
-                        + " runs a second, " + fixed(scaling.togetherAtBest())
-                        + " in the quickest turn; " + fixed(scaling.gain())
-                        + " times as many as one (a plain PriorityQueue on each: "
-                        + fixed(scaling.plainGain()) + " times)");
+        line("Anachron " + Version.text() + " · " + machine());
+        line("");
+        line(terminal().bold(SweepTiming.SCENARIO) + " from many seeds, simulated and judged");
+        line("  1 thread   " + fixed(scaling.alone()) + " runs a second, "
+                + fixed(scaling.aloneAtBest()) + " in the quickest turn");
+        line("  " + scaling.threads() + " threads  " + fixed(scaling.together())
+                + " runs a second, " + fixed(scaling.togetherAtBest())
+                + " in the quickest turn; " + fixed(scaling.gain())
+                + " times as many as one (a plain PriorityQueue on each: "
+                + fixed(scaling.plainGain()) + " times)");
         return Exit.OK;
     }
 
@@ -114,26 +102,23 @@ public final class BenchCommand implements Callable<Integer> {
                 + Runtime.getRuntime().availableProcessors() + " processors";
     }
 
-    private static void print(Measured measured, Terminal terminal) {
+    private void print(Measured measured) {
         Benchmark benchmark = measured.benchmark();
         String operations = measured.operations() == 0
                 ? ""
                 : ", " + millions(measured.operationsPerSecond()) + " committed operations";
-        terminal.out().println();
-        terminal.out().println(terminal.bold(benchmark.name()) + " · " + benchmark.what());
-        terminal.out()
-                .println("  a run     " + measured.run().events() + " events, "
-                        + measured.run().messages().sent() + " messages, " + measured.operations()
-                        + " operations");
-        terminal.out().println("  trace     " + measured.run().trace().hash());
-        terminal.out()
-                .println("  a second  "
-                        + terminal.bold(millions(measured.eventsPerSecond()) + " events")
-                        + ", " + millions(measured.messagesPerSecond()) + " messages"
-                        + operations);
-        terminal.out()
-                .println("  that is   " + fixed(measured.plainQueues())
-                        + " times the events of a plain PriorityQueue");
+        line("");
+        line(terminal().bold(benchmark.name()) + " · " + benchmark.what());
+        line("  a run     " + measured.run().events() + " events, "
+                + measured.run().messages().sent() + " messages, " + measured.operations()
+                + " operations");
+        line("  trace     " + measured.run().trace().hash());
+        line("  a second  "
+                + terminal().bold(millions(measured.eventsPerSecond()) + " events")
+                + ", " + millions(measured.messagesPerSecond()) + " messages"
+                + operations);
+        line("  that is   " + fixed(measured.plainQueues())
+                + " times the events of a plain PriorityQueue");
     }
 
     private static String millions(double number) {

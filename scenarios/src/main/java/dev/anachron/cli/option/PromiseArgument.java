@@ -3,11 +3,16 @@ package dev.anachron.cli.option;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.load.Loaded;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.NoStorms;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Runs;
 import dev.anachron.run.Shell;
 import dev.anachron.run.blame.NothingBrokenException;
+import dev.anachron.store.TraceStores;
 import dev.anachron.text.Nearest;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +34,28 @@ public final class PromiseArgument {
     @Nullable
     String promise;
 
+    /** A variant with the promise that it broke. */
+    public record Broken(Judged judged, Finding finding) {}
+
+    /** Runs the scenario, and returns the variants that broke the promise: at least one. */
+    public List<Broken> run(
+            ScenarioArguments arguments, Loaded loaded, TraceStores stores, Terminal terminal)
+            throws NothingBrokenException {
+        List<Judged> variants = Judgement.check(Runs.simulate(
+                loaded.scenario(),
+                Runs.Simulator.keeping(stores),
+                arguments.headline(terminal, true)));
+        List<Broken> broken = variants.stream()
+                .flatMap(judged -> broken(judged).map(one -> new Broken(judged, one)).stream())
+                .toList();
+        if (broken.isEmpty()) {
+            throw nothing(arguments, loaded.scenario().seed());
+        }
+        return broken;
+    }
+
     /** The broken promise of a variant; empty if it kept the selected one. */
-    public Optional<Finding> broken(Judged judged) {
+    private Optional<Finding> broken(Judged judged) {
         return promise == null
                 ? judged.mostTelling()
                 : Stream.concat(judged.findings().stream(), judged.limits().stream())
@@ -45,7 +70,7 @@ public final class PromiseArgument {
     }
 
     /** The error for a scenario in which no variant broke the promise. */
-    public NothingBrokenException nothing(ScenarioArguments arguments, long seed) {
+    private NothingBrokenException nothing(ScenarioArguments arguments, long seed) {
         String what = promise == null ? "no promise is" : promise + " is not";
         String where = arguments.variants.isEmpty()
                 ? ""

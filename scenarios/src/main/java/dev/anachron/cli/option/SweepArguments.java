@@ -86,6 +86,11 @@ public final class SweepArguments {
                         + "%";
     }
 
+    /** The end of the name of a part's folder; empty for the whole. */
+    public static String suffix(Part part) {
+        return part.equals(Part.WHOLE) ? "" : "-part-" + part.index() + "-of-" + part.of();
+    }
+
     /** Reads a range of seeds: {@code 1..200}, {@code 1-200}, or {@code 7} for a single one. */
     public static final class SeedsConverter implements ITypeConverter<Seeds> {
         private static final Pattern RANGE =

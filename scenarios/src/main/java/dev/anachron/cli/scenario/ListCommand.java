@@ -2,6 +2,7 @@ package dev.anachron.cli.scenario;
 
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
@@ -13,17 +14,14 @@ import dev.anachron.teach.course.Courses;
 import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron list}: lists the catalogue. */
 @Command(name = "list", description = "Lists the scenarios of the catalogue, or searches them.")
-public final class ListCommand implements Callable<Integer> {
+public final class ListCommand extends Subcommand {
     private static final int FIRST_LESSONS = 3;
 
     @Parameters(
@@ -39,9 +37,6 @@ public final class ListCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print a JSON array.")
     boolean json;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws InvalidScenarioException {
         Library library = new Library();
@@ -49,7 +44,7 @@ public final class ListCommand implements Callable<Integer> {
         List<Heading> tagged = tagged(all);
         String query = String.join(" ", words);
         List<Heading> found = CatalogueSearch.find(query, tagged);
-        Terminal terminal = Terminal.of(spec.commandLine());
+        Terminal terminal = terminal();
         if (tag != null && tagged.isEmpty()) {
             terminal.err().println("no scenario has the tag " + hinted(tag.strip(), all));
         } else if (found.isEmpty()) {
@@ -57,7 +52,7 @@ public final class ListCommand implements Callable<Integer> {
         }
         boolean whole = tag == null && words.isEmpty();
         if (json) {
-            terminal.out().println(Array.of(found));
+            line(Array.of(found));
         } else {
             table(found, !whole, terminal);
             if (whole) {

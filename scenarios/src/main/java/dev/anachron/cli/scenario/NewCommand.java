@@ -1,7 +1,7 @@
 package dev.anachron.cli.scenario;
 
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.load.document.ScenarioSchema;
 import dev.anachron.page.Installation;
 import dev.anachron.protocol.Protocols;
@@ -16,14 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron new}: writes a small scenario or protocol as a starting point for one's own. */
 @Command(
@@ -31,7 +27,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Writes a scenario with a schema for editors, or a Maven project with a protocol, a"
                         + " scenario and a JUnit test.")
-public final class NewCommand implements Callable<Integer> {
+public final class NewCommand extends Subcommand {
     private static final String PROTOCOL = "protocol";
     private static final String SCENARIO = "scenario";
 
@@ -69,9 +65,6 @@ public final class NewCommand implements Callable<Integer> {
             description = "Where the new file or folder goes; by default the current folder.")
     Path out = Path.of("");
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws CannotWriteException {
         List<String> kinds = List.of(SCENARIO, PROTOCOL);
@@ -105,9 +98,8 @@ public final class NewCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new CannotWriteException("cannot write to '" + out.toAbsolutePath() + "'");
         }
-        Terminal terminal = Terminal.of(spec.commandLine());
-        terminal.out().println("Wrote " + scenario + ", and " + SCHEMA + " for editors. Run it:");
-        terminal.out().println("  anachron run " + Shell.quoted(scenario.toString()));
+        line("Wrote " + scenario + ", and " + SCHEMA + " for editors. Run it:");
+        line("  anachron run " + Shell.quoted(scenario.toString()));
     }
 
     private void protocol() throws CannotWriteException {
@@ -138,17 +130,14 @@ public final class NewCommand implements Callable<Integer> {
                             ? "there is '" + folder + "' already; expected another name"
                             : "cannot write to '" + folder.toAbsolutePath() + "'");
         }
-        Terminal terminal = Terminal.of(spec.commandLine());
-        terminal.out().println("Wrote " + folder + ". Run it:");
-        terminal.out()
-                .println("  anachron run " + Shell.quoted(scenario.toString()) + " --with "
-                        + Shell.quoted(source.toString()));
-        terminal.out()
-                .println(
-                        repositories().isEmpty()
-                                ? "Test it, after 'mvn -q install -DskipTests' in Anachron's sources:"
-                                : "Test it:");
-        terminal.out().println("  mvn test -f " + Shell.quoted(folder.toString()));
+        line("Wrote " + folder + ". Run it:");
+        line("  anachron run " + Shell.quoted(scenario.toString()) + " --with "
+                + Shell.quoted(source.toString()));
+        line(
+                repositories().isEmpty()
+                        ? "Test it, after 'mvn -q install -DskipTests' in Anachron's sources:"
+                        : "Test it:");
+        line("  mvn test -f " + Shell.quoted(folder.toString()));
     }
 
     /** The part of a POM for the Maven repository that a package has; empty without one. */
@@ -157,10 +146,6 @@ public final class NewCommand implements Callable<Integer> {
         return Files.isDirectory(repository)
                 ? REPOSITORIES.replace("@url@", repository.toUri().toString().replace("&", "%26"))
                 : "";
-    }
-
-    private ParameterException usage(String why) {
-        return new ParameterException(spec.commandLine(), why);
     }
 
     /**

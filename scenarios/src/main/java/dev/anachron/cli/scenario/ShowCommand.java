@@ -1,25 +1,22 @@
 package dev.anachron.cli.scenario;
 
 import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code anachron show}: prints a scenario as written, or with the choices that depend on the seed.
  */
 @Command(name = "show", description = "Prints a scenario's YAML.")
-public final class ShowCommand implements Callable<Integer> {
+public final class ShowCommand extends Subcommand {
     @Parameters(
             paramLabel = "SCENARIO",
             description = "A name from 'anachron list', or a YAML file.")
@@ -43,14 +40,10 @@ public final class ShowCommand implements Callable<Integer> {
     @Nullable
     String variant;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
         if (!drawn && (seed != null || variant != null)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--seed and --variant go with --drawn only");
+            throw usage("--seed and --variant go with --drawn only");
         }
         Source source = new Library().find(scenario);
         spec.commandLine().getOut().print(drawn ? drawn(source) : source.text());

@@ -1,6 +1,7 @@
 package dev.anachron.cli.scenario;
 
 import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
@@ -8,23 +9,17 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron validate}: reports all problems of scenario files. */
 @Command(name = "validate", description = "Checks scenarios and prints every problem.")
-public final class ValidateCommand implements Callable<Integer> {
+public final class ValidateCommand extends Subcommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "SCENARIO",
             description = "YAML files, or names from 'anachron list'.")
     List<String> files;
-
-    @Spec
-    CommandSpec spec;
 
     @Override
     public Integer call() {

@@ -1,10 +1,12 @@
 package dev.anachron.cli.search;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.cli.option.PromiseArgument;
+import dev.anachron.cli.option.PromiseArgument.Broken;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.load.Loaded;
 import dev.anachron.report.Blame;
@@ -12,8 +14,6 @@ import dev.anachron.report.BlameText;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Missed;
-import dev.anachron.run.Judgement;
-import dev.anachron.run.Runs;
 import dev.anachron.run.Shell;
 import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.Missing;
@@ -21,20 +21,16 @@ import dev.anachron.store.TraceStores;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron blame}: finds the faults that a violation needs. */
 @Command(
         name = "blame",
         description = "Finds the faults that a violation needs, by repeating the run without some"
                 + " of them.")
-public final class BlameCommand implements Callable<Integer> {
+public final class BlameCommand extends Subcommand {
     @Mixin
     ScenarioArguments arguments;
 
@@ -48,26 +44,13 @@ public final class BlameCommand implements Callable<Integer> {
                             + " lost or late.")
     boolean messages;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
         Loaded loaded = arguments.load();
         try (TraceStores stores = TraceStores.temporary()) {
-            List<Judged> variants = Judgement.check(Runs.simulate(
-                    loaded.scenario(),
-                    Runs.Simulator.keeping(stores),
-                    arguments.headline(terminal(), true)));
-            if (variants.stream().allMatch(judged -> promise.broken(judged).isEmpty())) {
-                throw promise.nothing(arguments, loaded.scenario().seed());
-            }
-            for (Judged judged : variants) {
-                Optional<Finding> broken = promise.broken(judged);
-                if (broken.isPresent()) {
-                    Judged blamed = Blaming.of(judged, broken.get());
-                    print(messages ? Missing.of(blamed, broken.get()) : blamed, broken.get());
-                }
+            for (Broken broken : promise.run(arguments, loaded, stores, terminal())) {
+                Judged blamed = Blaming.of(broken.judged(), broken.finding());
+                print(messages ? Missing.of(blamed, broken.finding()) : blamed, broken.finding());
             }
         }
         return Exit.OK;
@@ -91,11 +74,11 @@ public final class BlameCommand implements Callable<Integer> {
             missed.messages().forEach(message -> line("    missed    " + message.text()));
         }
         if (blame.runs() > 0) {
-            line("  Found by " + blame.runs() + (blame.runs() == 1 ? " run" : " runs")
+            line("  Found by " + Counts.of(blame.runs(), "run")
                     + " of the same with fewer faults.");
         }
         if (missed != null && missed.runs() > 0) {
-            line("  Found by " + missed.runs() + (missed.runs() == 1 ? " run" : " runs")
+            line("  Found by " + Counts.of(missed.runs(), "run")
                     + " in which messages came through.");
         }
         if (missed != null && missed.messages().size() == 1) {
@@ -118,13 +101,5 @@ public final class BlameCommand implements Callable<Integer> {
                 ? ""
                 : " until " + SimTime.span(fault.untilNanos());
         return fault.what() + ", at " + SimTime.span(fault.atNanos()) + until;
-    }
-
-    private void line(String text) {
-        terminal().out().println(text);
-    }
-
-    private Terminal terminal() {
-        return Terminal.of(spec.commandLine());
     }
 }

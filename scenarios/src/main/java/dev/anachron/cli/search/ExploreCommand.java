@@ -1,15 +1,19 @@
 package dev.anachron.cli.search;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.ProgressLine;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
+import dev.anachron.load.yaml.Malformed;
+import dev.anachron.load.yaml.Quantities;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.result.MadeBy;
 import dev.anachron.result.Rendering;
@@ -29,15 +33,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /**
@@ -52,7 +52,7 @@ import picocli.CommandLine.TypeConversionException;
                     + " the scenario has a rolling upgrade, it is explored before the upgrade and"
                     + " after each of its steps, up to the first one at which a promise can break."
         })
-public final class ExploreCommand implements Callable<Integer> {
+public final class ExploreCommand extends Subcommand {
     /**
      * The possible times between two steps of a counterexample. Shorter ones are used if timers
      * would fire in between.
@@ -129,18 +129,13 @@ public final class ExploreCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the result as JSON and nothing else.")
     boolean json;
 
-    @Spec
-    CommandSpec spec;
-
     /** The step of a rolling upgrade that was explored last; null if there is none. */
     private @Nullable VersionMix mix;
 
     @Override
     public Integer call() throws Exception {
         if (arguments.variants.size() > 1) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "one variant is explored at a time; expected one --variant");
+            throw usage("one variant is explored at a time; expected one --variant");
         }
         Loaded loaded = arguments.load();
         Path folder = folder(loaded);
@@ -179,9 +174,7 @@ public final class ExploreCommand implements Callable<Integer> {
                     folder, noReport ? Rendering.NOTHING : Rendering.USUAL, Shell.found(folder));
         }
         if (json) {
-            terminal()
-                    .out()
-                    .println(Json.of(this, loaded, explored, specimen == null ? null : folder));
+            line(Json.of(this, loaded, explored, specimen == null ? null : folder));
         } else {
             tell(explored, variant(loaded));
             if (found != null) {
@@ -206,8 +199,17 @@ public final class ExploreCommand implements Callable<Integer> {
 
     private Explored explored(String yaml) {
         Bounds bounds = new Bounds(timeouts, crashes, depth, states, order);
-        try (ExploreProgress progress = new ExploreProgress(terminal(), states)) {
-            return Explorer.explore(yaml, after, bounds, progress);
+        ProgressLine line = new ProgressLine(terminal());
+        // A full bar means that the search gives up.
+        Explorer.Watcher watcher = (met, open, steps) -> line.update(
+                met,
+                states,
+                () -> met + " states, " + Math.round(line.perSecond(met)) + " a second, " + steps
+                        + " steps deep, " + open + " to go on from");
+        try {
+            return Explorer.explore(yaml, after, bounds, watcher);
+        } finally {
+            line.erase();
         }
     }
 
@@ -250,11 +252,11 @@ public final class ExploreCommand implements Callable<Integer> {
     private void tell(Explored explored, String variant) {
         line("");
         line(terminal().bold(variant) + ", everything that can happen with at most "
-                + count(timeouts, "timeout") + " and " + count(crashes, "crash")
+                + Counts.of(timeouts, "timeout") + " and " + Counts.of(crashes, "crash", "crashes")
                 + (after == 0 ? "" : " after " + SimTime.span(after))
                 + (mix == null ? "" : " " + mix.text()) + ":");
-        String met = count(explored.states(), "state") + ", up to "
-                + count(explored.depth(), "step") + " from the first";
+        String met = Counts.of(explored.states(), "state") + ", up to "
+                + Counts.of(explored.depth(), "step") + " from the first";
         line(
                 switch (explored.end()) {
                     case COMPLETE ->
@@ -292,23 +294,7 @@ public final class ExploreCommand implements Callable<Integer> {
             return;
         }
         line(specimen.finding(found.promise()).verdict().reason());
-        line("Result: " + folder);
-        if (!noReport) {
-            line("Report: " + folder.resolve("report.html"));
-        }
-    }
-
-    private static String count(int count, String what) {
-        String many = what.endsWith("h") ? "es" : "s";
-        return count + " " + what + (count == 1 ? "" : many);
-    }
-
-    private void line(String text) {
-        terminal().out().println(text);
-    }
-
-    private Terminal terminal() {
-        return Terminal.of(spec.commandLine());
+        terminal().result(folder, !noReport);
     }
 
     /** A class of its own, so that only {@code --json} loads Jackson. */
@@ -379,9 +365,9 @@ public final class ExploreCommand implements Callable<Integer> {
         @Override
         public Long convert(String value) {
             try {
-                return Draft.nanos(value);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(String.valueOf(e.getMessage()));
+                return Quantities.duration(value);
+            } catch (Malformed e) {
+                throw new TypeConversionException(e.text());
             }
         }
     }

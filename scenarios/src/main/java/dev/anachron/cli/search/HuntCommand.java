@@ -4,7 +4,7 @@ import dev.anachron.cli.option.EngineArguments;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.option.SweepArguments;
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
 import dev.anachron.plugin.OwnProtocols;
@@ -16,10 +16,10 @@ import dev.anachron.run.Shell;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.search.hunt.FailedRun;
 import dev.anachron.search.hunt.Hunt;
+import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.search.shrink.Shrink;
 import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
-import dev.anachron.sweep.Design.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,22 +28,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron hunt}: chooses faults, sizes and load until a cluster fails. */
 @Command(
         name = "hunt",
         description =
                 "Searches for faults under which a cluster breaks a promise, stalls or throws, and ends with the smallest such scenario.")
-public final class HuntCommand implements Callable<Integer> {
-
+public final class HuntCommand extends Subcommand {
     @Mixin
     ScenarioArguments arguments;
 
@@ -70,9 +66,6 @@ public final class HuntCommand implements Callable<Integer> {
     @Nullable
     Integer jobs;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
         OwnProtocols.checkAssertions();
@@ -80,9 +73,7 @@ public final class HuntCommand implements Callable<Integer> {
         loaded.notices().forEach(terminal().err()::println);
         Scenario scenario = loaded.scenario();
         String name = Shrink.name(scenario.name());
-        String part = hunting.part.equals(Part.WHOLE)
-                ? ""
-                : "-part-" + hunting.part.index() + "-of-" + hunting.part.of();
+        String part = SweepArguments.suffix(hunting.part);
         Path root = out == null
                 ? Path.of(
                         "out", name, "hunt-" + scenario.seed() + (hunting.all ? "-all" : "") + part)
@@ -186,7 +177,7 @@ public final class HuntCommand implements Callable<Integer> {
     private Draft smallest(Hunt hunt, FailedRun failedRun, HuntProgress progress) {
         return hunt.smallest(
                 failedRun,
-                jobs == null ? Runtime.getRuntime().availableProcessors() : jobs,
+                ThisMachine.jobs(jobs),
                 (runs, yaml) -> progress.shrunk(failedRun, runs, yaml));
     }
 
@@ -211,9 +202,5 @@ public final class HuntCommand implements Callable<Integer> {
                 text.aborted(failedRun, file);
             }
         }
-    }
-
-    private Terminal terminal() {
-        return Terminal.of(spec.commandLine());
     }
 }

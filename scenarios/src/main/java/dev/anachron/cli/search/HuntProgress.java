@@ -1,10 +1,10 @@
 package dev.anachron.cli.search;
 
-import dev.anachron.base.SimTime;
 import dev.anachron.cli.terminal.ProgressLine;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
+import dev.anachron.result.ShutdownHook;
 import dev.anachron.result.WholeFile;
 import dev.anachron.search.hunt.FailedRun;
 import dev.anachron.search.hunt.Hunt;
@@ -21,20 +21,15 @@ import java.util.function.Supplier;
 
 /** Shows the progress of a hunt. If it is interrupted, it writes the scenario of each finding, as small as it is by then. */
 final class HuntProgress implements Hunt.Watcher, AutoCloseable {
-
-    private static final long ON_TERMINAL_NANOS = 200_000_000;
-    private static final long IN_LOG_NANOS = SimTime.seconds(10);
-
     private final Terminal terminal;
     private final Hunt.Budget budget;
     private final Path folder;
-    private final Thread keeper = new Thread(this::keep, "keep the findings");
-    private final long begunNanos = System.nanoTime();
+    private final ProgressLine line;
+    private final ShutdownHook keeper;
 
     /** The findings that are in no result yet. */
     private final Map<FailedRun, Supplier<String>> unwritten = new LinkedHashMap<>();
 
-    private long shownNanos = begunNanos;
     private long started;
     private long counted;
     private int states;
@@ -50,7 +45,8 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
         this.terminal = terminal;
         this.budget = budget;
         this.folder = folder.toAbsolutePath().normalize();
-        Runtime.getRuntime().addShutdownHook(keeper);
+        this.line = new ProgressLine(terminal);
+        this.keeper = ShutdownHook.add(this::keep);
     }
 
     @Override
@@ -80,7 +76,7 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
         long runs = Math.max(started, counted);
         double share = Math.max(
                 (double) runs * budget.part().of() / budget.runs(),
-                (double) (System.nanoTime() - begunNanos) / budget.nanos());
+                (double) line.elapsedNanos() / budget.nanos());
         if (searches) {
             show(
                     share,
@@ -90,18 +86,8 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
     }
 
     private void show(double share, Supplier<String> text) {
-        long nowNanos = System.nanoTime();
-        if (nowNanos - shownNanos < (terminal.colours() ? ON_TERMINAL_NANOS : IN_LOG_NANOS)) {
-            return;
-        }
-        shownNanos = nowNanos;
-        if (terminal.colours()) {
-            terminal.progress(ProgressLine.bar(Math.round(1_000 * Math.min(1, share)), 1_000) + " "
-                    + text.get());
-        } else {
-            terminal.err().println("hunting: " + text.get());
-            terminal.err().flush();
-        }
+        long done = Math.round(1_000 * Math.min(1, share));
+        line.update(done, 1_000, text, () -> "hunting: " + text.get());
     }
 
     /** The search has ended with these findings. */
@@ -109,7 +95,7 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
         searches = false;
         unwritten.clear();
         failedRuns.forEach(failedRun -> unwritten.put(failedRun, failedRun::yaml));
-        erase();
+        line.erase();
     }
 
     synchronized void shrunk(FailedRun failedRun, int runs, Supplier<String> yaml) {
@@ -122,34 +108,26 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
 
     synchronized void written(FailedRun failedRun) {
         unwritten.remove(failedRun);
-        erase();
-    }
-
-    private void erase() {
-        if (terminal.colours()) {
-            terminal.progress("");
-        }
+        line.erase();
     }
 
     private synchronized void keep() {
         searches = false;
-        erase();
-        terminal.err()
-                .println("Interrupted after " + Math.max(started, counted) + " runs"
-                        + (budget.part().of() > 1 ? " of this part" : "")
-                        + (unwritten.isEmpty() ? ", with no finding to keep." : "."));
+        line.erase();
+        terminal.remark("Interrupted after " + Math.max(started, counted) + " runs"
+                + (budget.part().of() > 1 ? " of this part" : "")
+                + (unwritten.isEmpty() ? ", with no finding to keep." : "."));
         int number = 0;
         for (Map.Entry<FailedRun, Supplier<String>> finding : unwritten.entrySet()) {
             Path file = folder.resolveSibling(
                     folder.getFileName() + (++number == 1 ? "" : "-" + number) + ".yaml");
             try {
                 write(file, finding.getValue().get());
-                terminal.err().println(finding.getKey().symptom().title() + " in " + file);
+                terminal.remark(finding.getKey().symptom().title() + " in " + file);
             } catch (CannotWriteException e) {
-                terminal.err().println(e.getMessage());
+                terminal.remark(String.valueOf(e.getMessage()));
             }
         }
-        terminal.err().flush();
     }
 
     static void write(Path file, String yaml) throws CannotWriteException {
@@ -163,11 +141,8 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(keeper);
-            erase();
-        } catch (IllegalStateException e) {
-            // Java is ending, and the keeper is at work.
+        if (keeper.remove()) {
+            line.erase();
         }
     }
 }

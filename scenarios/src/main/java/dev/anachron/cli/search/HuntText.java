@@ -1,5 +1,7 @@
 package dev.anachron.cli.search;
 
+import dev.anachron.base.Counts;
+import dev.anachron.base.Digits;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.report.Doubt;
@@ -12,7 +14,6 @@ import dev.anachron.search.shrink.Specimen;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -52,8 +53,8 @@ record HuntText(Terminal terminal) {
     }
 
     void statistics(HuntStatistics statistics, int findings) {
-        line((findings == 0 ? "No finding" : findings == 1 ? "1 finding" : findings + " findings")
-                + " in " + count(statistics.runs()) + (statistics.runs() == 1 ? " run." : " runs.")
+        line((findings == 0 ? "No finding" : Counts.of(findings, "finding"))
+                + " in " + Counts.grouped(statistics.runs(), "run") + "."
                 + (findings == 0 && statistics.runs() < FEW_RUNS
                         ? " That says little: many mistakes take thousands."
                         : ""));
@@ -72,9 +73,9 @@ record HuntText(Terminal terminal) {
                         : counts(statistics.faults()));
         field(
                 "covered",
-                count(statistics.states()) + " states of the cluster, "
-                        + count(statistics.operations()) + " operations, "
-                        + count(statistics.events()) + " events");
+                Digits.grouped(statistics.states()) + " states of the cluster, "
+                        + Digits.grouped(statistics.operations()) + " operations, "
+                        + Digits.grouped(statistics.events()) + " events");
         field(
                 "tested",
                 statistics.tested().isEmpty()
@@ -83,7 +84,7 @@ record HuntText(Terminal terminal) {
         if (statistics.undecided() > 0) {
             field(
                     "undecided",
-                    count(statistics.undecided())
+                    Digits.grouped(statistics.undecided())
                             + " runs were too long, too hard for a checker, or ended by an exception");
         }
     }
@@ -94,14 +95,14 @@ record HuntText(Terminal terminal) {
 
     void found(FailedRun failedRun) {
         line("");
-        line("Found in run " + count(failedRun.run()) + ": "
+        line("Found in run " + Digits.grouped(failedRun.run()) + ": "
                 + failedRun.symptom().title() + ".");
         terminal.out().flush();
     }
 
     void foundAgain(FailedRun failedRun) {
         line("");
-        line("Also in run " + count(failedRun.run()) + ": "
+        line("Also in run " + Digits.grouped(failedRun.run()) + ": "
                 + failedRun.symptom().title() + ".");
         line(
                 "It differs from the findings above in its kinds of faults or its damage, so it may have another cause.");
@@ -112,8 +113,7 @@ record HuntText(Terminal terminal) {
         line("");
         specimen.loaded().resolvedYaml().lines().forEach(one -> terminal.out().println("  " + one));
         line("");
-        terminal.out().println("Result: " + folder);
-        terminal.out().println("Report: " + folder.resolve("report.html"));
+        terminal.result(folder, true);
     }
 
     void aborted(FailedRun failedRun, Path file) {
@@ -123,12 +123,8 @@ record HuntText(Terminal terminal) {
 
     private static String counts(Map<String, Long> byName) {
         return byName.entrySet().stream()
-                .map(one -> one.getKey() + " " + count(one.getValue()))
+                .map(one -> one.getKey() + " " + Digits.grouped(one.getValue()))
                 .collect(Collectors.joining(", "));
-    }
-
-    private static String count(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
     }
 
     private void field(String label, String text) {

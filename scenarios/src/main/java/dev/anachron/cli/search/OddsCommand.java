@@ -3,45 +3,37 @@ package dev.anachron.cli.search;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.cli.option.PromiseArgument;
+import dev.anachron.cli.option.PromiseArgument.Broken;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.load.Loaded;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Png;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.chart.odds.OddsChart;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Odds.Turn;
 import dev.anachron.result.Content;
 import dev.anachron.result.WholeFile;
-import dev.anachron.run.Judgement;
-import dev.anachron.run.Runs;
-import dev.anachron.run.blame.NothingBrokenException;
 import dev.anachron.search.odds.ResampledRuns;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Share;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron odds}: finds the moments that decided on a violation. */
 @Command(
         name = "odds",
         description = "Finds the moments that decided a violation: it repeats the run from many"
                 + " moments on, with new random choices.")
-public final class OddsCommand implements Callable<Integer> {
+public final class OddsCommand extends Subcommand {
     private static final int LINES_AT_MOST = 3;
 
     @Mixin
@@ -65,13 +57,10 @@ public final class OddsCommand implements Callable<Integer> {
     @Nullable
     Path out;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
         if (futures < 1) {
-            throw new ParameterException(spec.commandLine(), "--futures is 1 or more");
+            throw usage("--futures is 1 or more");
         }
         Loaded loaded = arguments.load();
         Path picture = out == null
@@ -82,9 +71,9 @@ public final class OddsCommand implements Callable<Integer> {
                 : out;
         WholeFile file = WholeFile.at(picture);
         try (TraceStores stores = TraceStores.temporary()) {
-            Judged judged = violating(loaded, stores);
-            Finding broken = promise.broken(judged).orElseThrow();
-            Odds odds = ResampledRuns.of(judged, broken, futures);
+            Broken broken = promise.run(arguments, loaded, stores, terminal()).get(0);
+            Judged judged = broken.judged();
+            Odds odds = ResampledRuns.of(judged, broken.finding(), futures);
             print(judged, odds);
             Figure figure = new OddsChart().draw(judged.with(odds));
             Path above = picture.toAbsolutePath().getParent();
@@ -98,19 +87,6 @@ public final class OddsCommand implements Callable<Integer> {
             line("Picture: " + picture);
         }
         return Exit.OK;
-    }
-
-    /** The first variant that breaks the selected promise. */
-    private Judged violating(Loaded loaded, TraceStores stores) throws NothingBrokenException {
-        List<Judged> variants = Judgement.check(Runs.simulate(
-                loaded.scenario(),
-                Runs.Simulator.keeping(stores),
-                arguments.headline(terminal(), true)));
-        Optional<Judged> first = variants.stream()
-                .filter(judged -> promise.broken(judged).isPresent())
-                .findFirst();
-        return first.orElseThrow(
-                () -> promise.nothing(arguments, loaded.scenario().seed()));
     }
 
     private void print(Judged judged, Odds odds) {
@@ -140,13 +116,5 @@ public final class OddsCommand implements Callable<Integer> {
 
     private static String percent(double share) {
         return Digits.percent(100 * share, 0) + " %";
-    }
-
-    private void line(String text) {
-        terminal().out().println(text);
-    }
-
-    private Terminal terminal() {
-        return Terminal.of(spec.commandLine());
     }
 }

@@ -1,22 +1,21 @@
 package dev.anachron.cli.search;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.cli.option.PromiseArgument;
+import dev.anachron.cli.option.PromiseArgument.Broken;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.option.SweepArguments;
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Judged.Finding;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
-import dev.anachron.run.Judgement;
-import dev.anachron.run.Runs;
 import dev.anachron.run.Shell;
-import dev.anachron.run.Simulated;
 import dev.anachron.scenario.Setup;
+import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.search.shrink.Shrink;
 import dev.anachron.search.shrink.Shrink.Budget;
 import dev.anachron.search.shrink.Shrink.Shrunk;
@@ -25,21 +24,16 @@ import dev.anachron.store.TraceStores;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron shrink}: finds the smallest scenario that still breaks the same promise. */
 @Command(
         name = "shrink",
         description = "Finds the smallest scenario that breaks the same promise in the same way.")
-public final class ShrinkCommand implements Callable<Integer> {
-    private static final long SECOND_NANOS = 1_000_000_000L;
-
+public final class ShrinkCommand extends Subcommand {
     @Mixin
     ScenarioArguments arguments;
 
@@ -79,16 +73,6 @@ public final class ShrinkCommand implements Callable<Integer> {
     @Nullable
     Integer jobs;
 
-    @Spec
-    CommandSpec spec;
-
-    /** A variant that broke the promise. */
-    private record Broken(Judged judged, Finding finding) {
-        boolean expected() {
-            return judged.expectsBroken(finding.checker());
-        }
-    }
-
     @Override
     public Integer call() throws Exception {
         Loaded loaded = arguments.load();
@@ -108,21 +92,13 @@ public final class ShrinkCommand implements Callable<Integer> {
     }
 
     private Broken broken(Loaded loaded, TraceStores stores) throws Exception {
-        List<Simulated> simulated = Runs.simulate(
-                loaded.scenario(),
-                Runs.Simulator.keeping(stores),
-                arguments.headline(terminal(), true));
-        List<Broken> broken = Judgement.check(simulated).stream()
-                .flatMap(judged ->
-                        promise.broken(judged).map(finding -> new Broken(judged, finding)).stream())
-                .toList();
+        List<Broken> broken = promise.run(arguments, loaded, stores, terminal());
         // A variant that is meant to break the promise is more useful than one in which it happens
         // to break.
         return broken.stream()
-                .filter(Broken::expected)
+                .filter(one -> one.judged().expectsBroken(one.finding().checker()))
                 .findFirst()
-                .or(() -> broken.stream().findFirst())
-                .orElseThrow(() -> promise.nothing(arguments, loaded.scenario().seed()));
+                .orElse(broken.get(0));
     }
 
     private Shrunk shrunk(Loaded loaded, Broken broken, Path folder) {
@@ -133,10 +109,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                     loaded,
                     broken.judged(),
                     broken.finding(),
-                    new Budget(
-                            budget,
-                            patience * SECOND_NANOS,
-                            jobs == null ? Runtime.getRuntime().availableProcessors() : jobs),
+                    new Budget(budget, patience * SimTime.SECOND, ThisMachine.jobs(jobs)),
                     progress);
         }
     }
@@ -155,8 +128,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                 + (shrunk.complete()
                         ? ": nothing more can go."
                         : "; more of them (--runs, --patience) may find a smaller one."));
-        line("Result: " + folder);
-        line("Report: " + folder.resolve("report.html"));
+        terminal().result(folder, true);
         return Exit.OK;
     }
 
@@ -164,22 +136,10 @@ public final class ShrinkCommand implements Callable<Integer> {
     static String size(Judged judged) {
         Setup setup = judged.variant().setup();
         List<String> counts = new ArrayList<>(List.of(
-                count(setup.cluster().nodes().size(), "node"),
-                count(setup.clients().size(), "client"),
-                count(judged.run().history().operations().size(), "operation")));
-        return String.join(", ", counts) + " and " + count(setup.faults().size(), "fault")
+                Counts.of(setup.cluster().nodes().size(), "node"),
+                Counts.of(setup.clients().size(), "client"),
+                Counts.of(judged.run().history().operations().size(), "operation")));
+        return String.join(", ", counts) + " and " + Counts.of(setup.faults().size(), "fault")
                 + ", within " + SimTime.span(setup.durationNanos());
-    }
-
-    private static String count(int count, String what) {
-        return count + " " + what + (count == 1 ? "" : "s");
-    }
-
-    private void line(String text) {
-        terminal().out().println(text);
-    }
-
-    private Terminal terminal() {
-        return Terminal.of(spec.commandLine());
     }
 }

@@ -4,6 +4,7 @@ import dev.anachron.cli.terminal.ProgressLine;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
+import dev.anachron.result.ShutdownHook;
 import dev.anachron.result.WholeFile;
 import dev.anachron.search.shrink.Shrink;
 
@@ -18,14 +19,12 @@ import java.util.function.Supplier;
  * writes the smallest scenario so far to a file.
  */
 final class ShrinkProgress implements Shrink.Watcher, AutoCloseable {
-    private static final long NOW_AND_THEN_NANOS = 200_000_000;
-
     private final Terminal terminal;
     private final int budget;
     private final Path file;
-    private final Thread keeper = new Thread(this::keep, "keep the smallest");
+    private final ProgressLine line;
+    private final ShutdownHook keeper;
     private volatile Supplier<String> smallest = () -> "";
-    private long shownNanos = System.nanoTime() - NOW_AND_THEN_NANOS;
 
     /**
      * Prepares the output.
@@ -36,19 +35,19 @@ final class ShrinkProgress implements Shrink.Watcher, AutoCloseable {
         this.terminal = terminal;
         this.budget = budget;
         this.file = file;
-        Runtime.getRuntime().addShutdownHook(keeper);
+        this.line = ProgressLine.immediate(terminal);
+        this.keeper = ShutdownHook.add(this::keep);
     }
 
     @Override
     public void tried(int runs, Supplier<String> found) {
         smallest = found;
-        long nowNanos = System.nanoTime();
-        if (terminal.colours() && nowNanos - shownNanos > NOW_AND_THEN_NANOS) {
-            shownNanos = nowNanos;
-            terminal.progress(ProgressLine.bar(runs, budget) + " " + runs
-                    + " scenarios tried of at most " + budget + ", the smallest has "
-                    + found.get().lines().count() + " lines");
-        }
+        line.update(
+                runs,
+                budget,
+                () -> runs
+                        + " scenarios tried of at most " + budget + ", the smallest has "
+                        + found.get().lines().count() + " lines");
     }
 
     private void keep() {
@@ -58,20 +57,17 @@ final class ShrinkProgress implements Shrink.Watcher, AutoCloseable {
                 Files.createDirectories(
                         Objects.requireNonNull(file.toAbsolutePath().getParent()));
                 WholeFile.at(file).write(Content.of(yaml));
-                terminal.err().println("\nThe smallest scenario so far: " + file);
-                terminal.err().flush();
+                terminal.remark("\nThe smallest scenario so far: " + file);
             } catch (CannotWriteException | IOException e) {
-                terminal.err().println("\n" + e.getMessage());
-                terminal.err().flush();
+                terminal.remark("\n" + e.getMessage());
             }
         }
     }
 
     @Override
     public void close() {
-        Runtime.getRuntime().removeShutdownHook(keeper);
-        if (terminal.colours()) {
-            terminal.progress("");
+        if (keeper.remove()) {
+            line.erase();
         }
     }
 }

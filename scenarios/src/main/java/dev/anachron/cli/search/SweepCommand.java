@@ -2,7 +2,7 @@ package dev.anachron.cli.search;
 
 import dev.anachron.cli.option.EngineArguments;
 import dev.anachron.cli.option.SweepArguments;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.library.Library;
 import dev.anachron.load.Source;
 import dev.anachron.load.StoredScenario;
@@ -25,15 +25,11 @@ import dev.anachron.sweep.Summary;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code anachron sweep}: runs a scenario with many seeds, and with every combination of some
@@ -42,7 +38,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "sweep",
         description = "Runs a scenario with many seeds, and counts how often each promise breaks.")
-public final class SweepCommand implements Callable<Integer> {
+public final class SweepCommand extends Subcommand {
     @Parameters(
             paramLabel = "SCENARIO",
             description = "A name from 'anachron list', or a YAML file.")
@@ -81,15 +77,10 @@ public final class SweepCommand implements Callable<Integer> {
     @Mixin
     SweepOutput output;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
         if (arguments.enough != null && !arguments.part.equals(Part.WHOLE)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--until needs to know all runs, and --shard has a part of them");
+            throw usage("--until needs to know all runs, and --shard has a part of them");
         }
         output.check();
         Source written = new Library().find(scenario);
@@ -143,16 +134,10 @@ public final class SweepCommand implements Callable<Integer> {
     }
 
     private static Path folder(Design design) {
-        String part = design.part().equals(Part.WHOLE)
-                ? ""
-                : "-part-" + design.part().index() + "-of-" + design.part().of();
+        String part = SweepArguments.suffix(design.part());
         return Path.of(
                 "out",
                 design.scenario(),
                 "seeds-" + design.firstSeed() + "-" + design.lastSeed() + part);
-    }
-
-    private Terminal terminal() {
-        return Terminal.of(spec.commandLine());
     }
 }

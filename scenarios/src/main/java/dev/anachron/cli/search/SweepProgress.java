@@ -2,6 +2,7 @@ package dev.anachron.cli.search;
 
 import dev.anachron.cli.terminal.ProgressLine;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.result.ShutdownHook;
 import dev.anachron.search.sweep.Sweep;
 import dev.anachron.sweep.Design;
 import dev.anachron.sweep.Tally;
@@ -14,14 +15,10 @@ import java.util.Locale;
  * otherwise one line at the end.
  */
 final class SweepProgress implements Sweep.Watcher, AutoCloseable {
-    private static final long NOW_AND_THEN_NANOS = 200_000_000;
-    private static final double NANOS_IN_SECOND = 1e9;
-
     private final Terminal terminal;
     private final Design design;
-    private final long begunNanos = System.nanoTime();
-    private long shownNanos;
-    private final Thread farewell = new Thread(this::sayHowToGoOn, "say how to go on");
+    private final ProgressLine line;
+    private final ShutdownHook farewell;
     private long before = -1;
     private long done;
     private boolean interrupted;
@@ -29,21 +26,20 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
     SweepProgress(Terminal terminal, Design design) {
         this.terminal = terminal;
         this.design = design;
-        Runtime.getRuntime().addShutdownHook(farewell);
+        this.line = ProgressLine.immediate(terminal);
+        this.farewell = ShutdownHook.add(this::sayHowToGoOn);
     }
 
     @Override
     public synchronized void done(long seeds, List<Tally> tallies) {
         before = before < 0 ? seeds - 1 : before;
         done = seeds;
-        long nowNanos = System.nanoTime();
-        if (terminal.colours() && !interrupted && nowNanos - shownNanos > NOW_AND_THEN_NANOS) {
-            shownNanos = nowNanos;
-            terminal.progress(bar(tallies));
+        if (!interrupted) {
+            line.update(done, design.seeds(), () -> text(tallies));
         }
     }
 
-    private String bar(List<Tally> tallies) {
+    private String text(List<Tally> tallies) {
         long unmet = tallies.stream()
                 .flatMap(tally -> tally.expectations().stream())
                 .filter(came -> !came.expected().sometimes())
@@ -53,15 +49,13 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
                 .mapToLong(tally -> tally.runs() - tally.ended())
                 .sum();
         double left = (design.seeds() - done) / Math.max(1e-9, seedsASecond());
-        return ProgressLine.bar(done, design.seeds()) + " " + done + "/" + design.seeds()
+        return done + "/" + design.seeds()
                 + " seeds, " + rate() + ", unmet " + unmet
                 + (failed > 0 ? ", failed " + failed : "") + ", " + clock(left) + " left";
     }
 
     private double seedsASecond() {
-        return (done - Math.max(0, before))
-                * NANOS_IN_SECOND
-                / Math.max(1, System.nanoTime() - begunNanos);
+        return line.perSecond(done - Math.max(0, before));
     }
 
     private String rate() {
@@ -78,25 +72,19 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
 
     private synchronized void sayHowToGoOn() {
         interrupted = true;
-        terminal.err()
-                .println((terminal.colours() ? "\n" : "")
-                        + "Interrupted. What is finished is kept: the same command with --resume"
-                        + " goes on.");
-        terminal.err().flush();
+        terminal.remark((terminal.colours() ? "\n" : "")
+                + "Interrupted. What is finished is kept: the same command with --resume"
+                + " goes on.");
     }
 
     @Override
     public void close() {
-        Runtime.getRuntime().removeShutdownHook(farewell);
-        if (terminal.colours()) {
-            terminal.progress("");
-        }
+        farewell.remove();
+        line.erase();
         if (done > 0) {
-            terminal.err()
-                    .println("ran "
-                            + (done - Math.max(0, before)) * design.cells().size() + " runs ("
-                            + rate() + ")");
+            terminal.remark("ran "
+                    + (done - Math.max(0, before)) * design.cells().size() + " runs ("
+                    + rate() + ")");
         }
-        terminal.err().flush();
     }
 }

@@ -69,8 +69,7 @@ final class SweepText {
                         .println("  " + terminal.doubtful(cell) + " ran the very same as " + other
                                 + ": the value has no effect, or the variant sets its own"));
         terminal.out().println();
-        terminal.out().println("Result: " + folder);
-        terminal.out().println("Report: " + folder.resolve("report.html"));
+        terminal.result(folder, true);
     }
 
     /** A row for each frequency with which promises broke, the greatest first. */

@@ -1,24 +1,21 @@
 package dev.anachron.cli.teach;
 
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.load.course.Lab;
 import dev.anachron.load.course.LabReader;
 import dev.anachron.teach.grade.Grade;
 import dev.anachron.teach.grade.Grading;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron grade}: awards points to a student's protocol. */
 @Command(
         name = "grade",
         description = "Awards points to a student's protocol (--with) for the scenarios of a lab.")
-public final class GradeCommand implements Callable<Integer> {
+public final class GradeCommand extends Subcommand {
     @Parameters(
             paramLabel = "LAB",
             description = "The lab: a YAML file with the scenarios beside it.")
@@ -32,34 +29,27 @@ public final class GradeCommand implements Callable<Integer> {
                     + " secret.")
     String student;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
-        Terminal terminal = Terminal.of(spec.commandLine());
         Lab lab = LabReader.read(file);
         Grade grade = Grading.of(lab, student);
-        terminal.out().println(lab.name() + " · " + student);
+        line(lab.name() + " · " + student);
         for (Grade.Mark mark : grade.marks()) {
-            terminal.out()
-                    .println(String.format(
-                            "  %3d of %3d  %s",
-                            mark.points(), mark.task().points(), mark.task().title()));
+            line(String.format(
+                    "  %3d of %3d  %s",
+                    mark.points(), mark.task().points(), mark.task().title()));
         }
-        terminal.out().println(grade.points() + " of " + lab.points() + " points");
+        line(grade.points() + " of " + lab.points() + " points");
         if (!grade.repeats()) {
-            terminal.out().println();
-            terminal.out()
-                    .println(
-                            "These points depend on chance: the same run was another one the second"
-                                    + " time.\nUse the random numbers and the clock of the context;"
-                                    + " 'anachron verify' shows the first difference.");
+            line("");
+            line("These points depend on chance: the same run was another one the second"
+                    + " time.\nUse the random numbers and the clock of the context;"
+                    + " 'anachron verify' shows the first difference.");
         }
         if (!grade.hint().isEmpty()) {
-            terminal.out().println();
-            terminal.out().println("The first task that failed can go wrong like this:");
-            grade.hint().forEach(line -> terminal.out().println("  " + line));
+            line("");
+            line("The first task that failed can go wrong like this:");
+            grade.hint().forEach(line -> line("  " + line));
         }
         return grade.points() == lab.points() ? Exit.OK : Exit.NOT_MET;
     }

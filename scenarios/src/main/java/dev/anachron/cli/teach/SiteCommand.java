@@ -2,7 +2,7 @@ package dev.anachron.cli.teach;
 
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.ProgressLine;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.library.Library;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
@@ -15,6 +15,7 @@ import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.load.yaml.SourceFiles;
 import dev.anachron.page.ManualPage;
 import dev.anachron.page.ReportPage;
+import dev.anachron.program.DaemonThreads;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.SiteFolder;
 import dev.anachron.run.Embedded;
@@ -37,7 +38,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -45,17 +45,14 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron site}: writes the catalogue as web pages that a course can publish. */
 @Command(
         name = "site",
         description = "Writes a static site: every scenario's page, an index, and the manual.")
-public final class SiteCommand implements Callable<Integer> {
+public final class SiteCommand extends Subcommand {
     @Parameters(
             paramLabel = "SCENARIO",
             arity = "0..*",
@@ -96,9 +93,6 @@ public final class SiteCommand implements Callable<Integer> {
     @Nullable
     String url;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
         String address = address();
@@ -117,7 +111,7 @@ public final class SiteCommand implements Callable<Integer> {
                 folder.add(ManualPage.FOLDER + file.getKey(), file.getValue());
             }
             site.finish(pages, playground(site, parts));
-            terminal().out().println("Site: " + out.resolve("index.html"));
+            line("Site: " + out.resolve("index.html"));
             return exit(pages);
         }
     }
@@ -140,11 +134,9 @@ public final class SiteCommand implements Callable<Integer> {
         } catch (URISyntaxException e) {
             // The message below fits this, too.
         }
-        throw new ParameterException(
-                spec.commandLine(),
-                "--url '" + url
-                        + "' is not the address of a folder on the web; expected for example"
-                        + " https://example.org/course/");
+        throw usage("--url '" + url
+                + "' is not the address of a folder on the web; expected for example"
+                + " https://example.org/course/");
     }
 
     /** The scenarios of the site may have lessons, and those of the catalogue. */
@@ -174,8 +166,7 @@ public final class SiteCommand implements Callable<Integer> {
             }
             String flaw = syllabus == null ? "" : Courses.flaw(lesson, source);
             if (!flaw.isEmpty()) {
-                throw new ParameterException(
-                        spec.commandLine(), syllabus + ": " + lesson.scenario() + ": " + flaw);
+                throw usage(syllabus + ": " + lesson.scenario() + ": " + flaw);
             }
             if (ReportPage.runs()) {
                 practices.add(Courses.practice(lesson, source, Version.text()));
@@ -212,8 +203,7 @@ public final class SiteCommand implements Callable<Integer> {
             loaded.notices().forEach(terminal().err()::println);
             String title = loaded.scenario().name();
             if (taken.stream().anyMatch(title::equalsIgnoreCase)) {
-                throw new ParameterException(
-                        spec.commandLine(), "two pages would be called '" + title + ".html'");
+                throw usage("two pages would be called '" + title + ".html'");
             }
             taken.add(title);
             sources.put(title, source);
@@ -236,7 +226,7 @@ public final class SiteCommand implements Callable<Integer> {
     private List<Site.Written> write(Site site, List<Site.Part> parts, List<Practice> practices)
             throws Exception {
         ExecutorService workers =
-                Executors.newFixedThreadPool(Site.pagesAtOnce(), SiteCommand::worker);
+                Executors.newFixedThreadPool(Site.pagesAtOnce(), new DaemonThreads("site"));
         try {
             List<Future<Site.Written>> pages =
                     parts.stream().map(site::writing).map(workers::submit).toList();
@@ -257,13 +247,13 @@ public final class SiteCommand implements Callable<Integer> {
     /** The pages in the order of the scenarios, not in that of completion. */
     private List<Site.Written> collected(List<Site.Part> parts, List<Future<Site.Written>> pages)
             throws Exception {
-        ProgressLine progress = new ProgressLine(terminal(), parts.size());
+        ProgressLine progress = new ProgressLine(terminal());
         List<Site.Written> written = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
             String name = parts.get(i).loaded().scenario().name();
-            progress.starts(i, name);
+            progress.starts(i, parts.size(), name);
             written.add(result(pages.get(i)));
-            progress.ended(i, name, written.get(i).entry().met().word());
+            progress.ended(i, parts.size(), name, written.get(i).entry().met().word());
         }
         return written;
     }
@@ -279,12 +269,6 @@ public final class SiteCommand implements Callable<Integer> {
         }
     }
 
-    private static Thread worker(Runnable work) {
-        Thread thread = new Thread(work, "site");
-        thread.setDaemon(true);
-        return thread;
-    }
-
     private static int exit(List<Site.Written> pages) {
         List<Judgement.Outcome> outcomes =
                 pages.stream().map(Site.Written::outcome).toList();
@@ -292,9 +276,5 @@ public final class SiteCommand implements Callable<Integer> {
             return Exit.NOT_MET;
         }
         return outcomes.contains(Judgement.Outcome.UNDECIDED) ? Exit.UNDECIDED : Exit.OK;
-    }
-
-    private Terminal terminal() {
-        return Terminal.of(spec.commandLine());
     }
 }

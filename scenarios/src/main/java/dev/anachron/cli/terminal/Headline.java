@@ -7,22 +7,18 @@ import dev.anachron.run.Version;
 import dev.anachron.scenario.Scenario;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Prints the data for a repetition before the run begins, and then its progress: a bar on a
  * terminal, otherwise one line per variant. Both go to standard error.
  */
 public final class Headline implements Progress {
-    private static final long NOW_AND_THEN_NANOS = 200_000_000;
-    /** Long work is worth a line in the log of a command without a terminal. */
-    private static final long LONG_NANOS = 10_000_000_000L;
-
     private final Terminal terminal;
     private final boolean heading;
     private final List<String> sets;
     private final List<String> notices;
-    private final long begunNanos = System.nanoTime();
-    private long toldNanos = begunNanos;
+    private final ProgressLine line;
 
     /**
      * Prepares the output.
@@ -36,6 +32,7 @@ public final class Headline implements Progress {
         this.heading = heading;
         this.sets = sets;
         this.notices = notices;
+        this.line = new ProgressLine(terminal);
     }
 
     /** A headline without changes. */
@@ -60,22 +57,15 @@ public final class Headline implements Progress {
 
     @Override
     public void starts(int index, int count, Scenario.Variant variant) {
-        new ProgressLine(terminal, count).starts(index, variant.name());
+        line.starts(index, count, variant.name());
     }
 
     @Override
     public void reached(int index, int count, Scenario.Variant variant, long nanos) {
-        long now = System.nanoTime();
-        if (now - toldNanos > (terminal.colours() ? NOW_AND_THEN_NANOS : LONG_NANOS)) {
-            toldNanos = now;
-            long all = variant.setup().durationNanos();
-            new ProgressLine(terminal, count)
-                    .reaches(
-                            index,
-                            variant.name(),
-                            (double) nanos / all,
-                            SimTime.span(nanos) + " of " + SimTime.span(all) + " simulated");
-        }
+        long all = variant.setup().durationNanos();
+        Supplier<String> what =
+                () -> SimTime.span(nanos) + " of " + SimTime.span(all) + " simulated";
+        line.reaches(index, count, variant.name(), (double) nanos / all, what);
     }
 
     @Override
@@ -90,25 +80,17 @@ public final class Headline implements Progress {
 
     /** Says what is done next, if the command has taken long already. */
     public void works(String what) {
-        if (System.nanoTime() - begunNanos < LONG_NANOS) {
-            return;
-        }
-        if (terminal.colours()) {
-            terminal.progress(what + " …");
-        } else {
-            terminal.err().println(what);
-            terminal.err().flush();
-        }
+        line.works(what);
     }
 
     /** Removes what a terminal shows about the work, before other output. */
     public void rests() {
-        new ProgressLine(terminal, 1).erase();
+        line.erase();
     }
 
     @Override
     public void ended(int index, int count, Simulated simulated) {
         String events = simulated.run().events() + " events";
-        new ProgressLine(terminal, count).ended(index, simulated.variant().name(), events);
+        line.ended(index, count, simulated.variant().name(), events);
     }
 }

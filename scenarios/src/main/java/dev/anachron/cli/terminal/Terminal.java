@@ -1,6 +1,7 @@
 package dev.anachron.cli.terminal;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -21,6 +22,20 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean colours) {
     /** Whether escape sequences work. The shell of an editor sets {@code TERM=dumb}. */
     public static boolean obeys() {
         return Ansi.AUTO.enabled() && !"dumb".equals(System.getenv("TERM"));
+    }
+
+    /** Prints a line on standard error at once. */
+    public void remark(String line) {
+        err.println(line);
+        err.flush();
+    }
+
+    /** Prints the paths of a result and of its page, if it has one. */
+    public void result(Path folder, boolean withPage) {
+        out.println("Result: " + folder);
+        if (withPage) {
+            out.println("Report: " + folder.resolve("report.html"));
+        }
     }
 
     /**

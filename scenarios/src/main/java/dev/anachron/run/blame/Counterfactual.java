@@ -96,9 +96,7 @@ public record Counterfactual(
         if (plain.limit == null || disturbed.size() == 0) {
             return plain;
         }
-        double actual = plain.limit
-                .measure()
-                .measure(new Dossier(judged.run().history(), judged.run().trace()));
+        double actual = plain.number(judged.run());
         if (plain.limit.measure() instanceof Elections) {
             return plain.asBadAs(
                     number -> number == actual || isFurther(plain.limit, number, actual));

@@ -118,18 +118,23 @@ record Frame(Draft draft, List<String> faults, List<String> ofNodes, long seed, 
                 .with("duration", Quantities.durationText(durationNanos));
     }
 
-    private static Setup setup(Scenario scenario) {
+    static Setup setup(Scenario scenario) {
         return scenario.variants().get(0).setup();
     }
 
     private static Scenario scenario(Draft draft) {
+        return scenario(
+                draft.yaml(),
+                "without handler times and later faults it is no scenario any more: ");
+    }
+
+    /** Loads a scenario, or refuses it with these words before its first problem. */
+    static Scenario scenario(String yaml, String refusal) {
         try {
-            return ScenarioLoader.load(new Source("what is explored", draft.yaml()), Overrides.NONE)
+            return ScenarioLoader.load(new Source("what is explored", yaml), Overrides.NONE)
                     .scenario();
         } catch (InvalidScenarioException e) {
-            throw new UnexplorableException(
-                    "without handler times and later faults it is no scenario" + " any more: "
-                            + e.problems().get(0));
+            throw new UnexplorableException(refusal + e.problems().get(0));
         }
     }
 }

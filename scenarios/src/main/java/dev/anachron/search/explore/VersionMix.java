@@ -3,10 +3,6 @@ package dev.anachron.search.explore;
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.process.Upgrade;
 import dev.anachron.load.Draft;
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.Overrides;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.load.Source;
 import dev.anachron.scenario.Setup;
 
 import java.util.ArrayList;
@@ -35,7 +31,7 @@ public record VersionMix(String version, List<NodeId> upgraded, List<NodeId> bef
      * last, ways back included; empty if there is none, or if one goes by roles, which change.
      */
     public static List<VersionMix> of(String yaml) {
-        Setup setup = setup(yaml);
+        Setup setup = Frame.setup(Frame.scenario(yaml, ""));
         List<NodeId> nodes = setup.cluster().nodes();
         List<Upgrade> upgrades = setup.faults().stream()
                 .sorted(Comparator.comparingLong(Setup.PlannedFault::atNanos))
@@ -110,18 +106,6 @@ public record VersionMix(String version, List<NodeId> upgraded, List<NodeId> bef
             draft = having.isEmpty() ? draft.without(path) : draft.with(path, having.toString());
         }
         return draft.yaml();
-    }
-
-    private static Setup setup(String yaml) {
-        try {
-            return ScenarioLoader.load(new Source("what is explored", yaml), Overrides.NONE)
-                    .scenario()
-                    .variants()
-                    .get(0)
-                    .setup();
-        } catch (InvalidScenarioException e) {
-            throw new UnexplorableException(e.problems().get(0).toString());
-        }
     }
 
     /** {@code when c and a have version new}. */

@@ -7,7 +7,6 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.report.Doubt;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.search.parallel.Engine;
-import dev.anachron.search.parallel.EngineException;
 import dev.anachron.search.parallel.InOrder;
 import dev.anachron.search.shrink.Shrink;
 import dev.anachron.search.shrink.Specimen;
@@ -16,6 +15,7 @@ import dev.anachron.sweep.Design.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * runs give the same result with any engine.
  */
 public final class Hunt {
-
     private final Draft written;
     private final Subject subject;
 
@@ -140,7 +139,7 @@ public final class Hunt {
         List<FailedRun> lookalikes = new ArrayList<>();
         List<FailedRun> all = new ArrayList<>();
         try (Engine.Crew<Round, Round.Result> crew = engine.crew(rounds, master, jobs)) {
-            new InOrder<>(crew.jobs(), new Schedule(seed, budget, rounds, crew))
+            new InOrder<>(crew.jobs(), schedule(seed, budget), new CrewWork(rounds, crew))
                     .run(0, Budget.UNLIMITED, (index, result) -> {
                         statistics.add(result.statistics());
                         for (FailedRun failedRun : result.failedRuns()) {
@@ -160,8 +159,6 @@ public final class Hunt {
                         return result.statistics().runs() > 0
                                 && (causes.isEmpty() || subject.scope.all());
                     });
-        } catch (IllegalStateException e) {
-            throw e.getCause() instanceof EngineException failure ? failure : e;
         } finally {
             rounds.end();
         }
@@ -170,42 +167,33 @@ public final class Hunt {
     }
 
     /** The rounds of one part in their order. A round after the end of the budget has no runs. */
-    private static final class Schedule implements InOrder.Work<Round.Result> {
-        private final long seed;
-        private final Budget budget;
-        private final Rounds rounds;
-        private final Engine.Crew<Round, Round.Result> crew;
-        private final long begunNanos = System.nanoTime();
-
-        Schedule(long seed, Budget budget, Rounds rounds, Engine.Crew<Round, Round.Result> crew) {
-            this.seed = seed;
-            this.budget = budget;
-            this.rounds = rounds;
-            this.crew = crew;
-        }
-
-        private Round round(long task) {
+    private static LongFunction<Round> schedule(long seed, Budget budget) {
+        long begunNanos = System.nanoTime();
+        return task -> {
             long index = task * budget.part().of() + budget.part().index() - 1;
             return Round.of(
                     seed, index, budget.runs(), budget.nanos() - (System.nanoTime() - begunNanos));
-        }
+        };
+    }
 
+    /** Lets a crew run the rounds that have runs and time left. */
+    private record CrewWork(Rounds rounds, Engine.Crew<Round, Round.Result> crew)
+            implements InOrder.Work<Round, Round.Result> {
         @Override
-        public Round.Result result(long task) {
-            Round round = round(task);
+        public Round.Result result(Round round) {
             return round.runs() == 0 || round.nanos() <= 0
                     ? new Round.Result(new HuntStatistics(), List.of())
                     : crew.run(List.of(round)).get(0);
         }
 
         @Override
-        public Round.Result givenUp(long task) {
-            return rounds.givenUp(round(task));
+        public Round.Result givenUp(Round round) {
+            return rounds.givenUp(round);
         }
 
         @Override
-        public boolean progresses(long task) {
-            return rounds.progresses(round(task));
+        public boolean progresses(Round round) {
+            return rounds.progresses(round);
         }
 
         @Override

@@ -67,7 +67,7 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
         // A run that is only too short or too small exceeds many bounds, too.
         boolean needsFaults =
                 subject.limits.stream().anyMatch(limit -> limit.subject().equals(symptom.subject()))
-                        && !fails(withoutFaults(first), Long.parseLong(draft.text("seed")));
+                        && !fails(withoutFaults(first), draft.seed());
         Shrink.Test test = (setup, seed) -> isFair(setup, first)
                 && fails(setup, seed)
                 && !(needsFaults && fails(withoutFaults(setup), seed));
@@ -88,7 +88,7 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
     /** The oracle stops at the symptom, so it misses an exception after it, which would end the whole run. */
     private static Draft runnable(Draft smallest) {
         try {
-            Simulation.of(smallest.setup().orElseThrow(), Long.parseLong(smallest.text("seed")))
+            Simulation.of(smallest.setup().orElseThrow(), smallest.seed())
                     .withoutTrace()
                     .run();
             return smallest;
@@ -152,7 +152,7 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
 
     private Specimen withReason(TraceStores stores) throws InvalidScenarioException {
         Symptom own = new Oracle(subject)
-                .judge(draft.setup().orElseThrow(), Long.parseLong(draft.text("seed")), null)
+                .judge(draft.setup().orElseThrow(), draft.seed(), null)
                 .symptom();
         return Specimen.of(
                 draft.withStory(Objects.requireNonNullElse(own, symptom).reason()), stores);

@@ -1,11 +1,13 @@
 package dev.anachron.search.parallel;
 
+import dev.anachron.program.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,15 +15,17 @@ import org.jspecify.annotations.Nullable;
  * numbers. Only a few tasks may be ahead of the slowest one, so memory does not grow with their
  * number. A task that takes too long is given up, with its thread.
  *
+ * @param <T> a task
  * @param <R> the result of a task
  */
-public final class InOrder<R> {
+public final class InOrder<T, R> {
     /** The number of tasks by which a thread may be ahead. */
     private static final int AHEAD = 8;
 
     private static final long PATIENCE_MILLIS = 200;
 
-    private final Work<R> work;
+    private final LongFunction<T> tasks;
+    private final Work<T, R> work;
     private final int jobs;
     private final SortedMap<Long, R> ready = new TreeMap<>();
     private final SortedMap<Long, Long> begunNanos = new TreeMap<>();
@@ -30,19 +34,18 @@ public final class InOrder<R> {
     private long end;
     private @Nullable Throwable failure;
 
-    /** The tasks. */
-    public interface Work<R> {
-        /** Executes a task. */
-        R result(long task);
+    /** Executes tasks. Several threads may use it. */
+    public interface Work<T, R> {
+        R result(T task);
 
         /** The result for a task that was given up. */
-        R givenUp(long task);
+        R givenUp(T task);
 
         /** The real time that a task may take. */
         long patienceNanos();
 
         /** Whether a task has made progress since this was last asked. Then it gets that time again. */
-        default boolean progresses(long task) {
+        default boolean progresses(T task) {
             return false;
         }
     }
@@ -54,7 +57,9 @@ public final class InOrder<R> {
         boolean take(long task, R result);
     }
 
-    public InOrder(int jobs, Work<R> work) {
+    /** Prepares the work on the tasks that a function gives for their numbers. */
+    public InOrder(int jobs, LongFunction<T> tasks, Work<T, R> work) {
+        this.tasks = tasks;
         this.jobs = jobs;
         this.work = work;
     }
@@ -87,15 +92,13 @@ public final class InOrder<R> {
     }
 
     private void startWorker() {
-        Thread worker = new Thread(() -> labour(), "sweep");
-        worker.setDaemon(true);
-        worker.start();
+        new DaemonThreads("sweep").newThread(this::labour).start();
     }
 
     private void labour() {
         try {
             for (long task = claim(); task >= 0; task = claim()) {
-                if (!settle(task, work.result(task))) {
+                if (!settle(task, work.result(tasks.apply(task)))) {
                     return; // it was given up, and another thread has replaced it
                 }
             }
@@ -132,7 +135,9 @@ public final class InOrder<R> {
     private synchronized R await(long task) throws InterruptedException {
         while (!ready.containsKey(task)) {
             if (failure != null) {
-                throw new IllegalStateException("a worker died", failure);
+                throw failure instanceof EngineException ofEngine
+                        ? ofEngine
+                        : new IllegalStateException("a worker died", failure);
             }
             wait(PATIENCE_MILLIS);
             giveUp();
@@ -154,10 +159,10 @@ public final class InOrder<R> {
                 .map(Map.Entry::getKey)
                 .toList();
         for (long task : late) {
-            if (work.progresses(task)) {
+            if (work.progresses(tasks.apply(task))) {
                 begunNanos.put(task, System.nanoTime());
             } else {
-                settle(task, work.givenUp(task));
+                settle(task, work.givenUp(tasks.apply(task)));
                 startWorker();
             }
         }

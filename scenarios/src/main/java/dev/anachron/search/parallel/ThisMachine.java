@@ -19,8 +19,12 @@ public final class ThisMachine implements Engine {
             throw new EngineException(
                     "--master belongs to an engine with other machines, for example --engine spark");
         }
-        return new Processors<>(
-                work, jobs == null ? Runtime.getRuntime().availableProcessors() : jobs);
+        return new Processors<>(work, jobs(jobs));
+    }
+
+    /** The number of parallel runs: as requested, or one per processor. */
+    public static int jobs(@Nullable Integer requested) {
+        return requested == null ? Runtime.getRuntime().availableProcessors() : requested;
     }
 
     private record Processors<T, R>(Tasks<T, R> work, int jobs) implements Crew<T, R> {

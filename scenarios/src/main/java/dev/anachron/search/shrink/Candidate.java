@@ -4,6 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.LogRequest;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Draft;
 import dev.anachron.load.section.FinalReadsReader;
@@ -76,7 +77,7 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
     }
 
     long seed() {
-        return Long.parseLong(frame.text("seed"));
+        return frame.seed();
     }
 
     /** The set-up; empty if the scenario is invalid. */
@@ -102,6 +103,10 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
         });
     }
 
+    Run run() {
+        return Simulation.run(setup().orElseThrow(), seed());
+    }
+
     /** The scenario with its script, as YAML. */
     String yaml() {
         String script = steps.stream()
@@ -118,8 +123,7 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
     /** The numbers of the spared messages in the candidate's own run. */
     private String numbers() {
         ForcedDeliveries.Counter counter = new ForcedDeliveries.Counter();
-        return Simulation.run(setup().orElseThrow(), seed())
-                .trace()
+        return run().trace()
                 .of(Sent.class)
                 .filter(sent -> ForcedDeliveries.Counter.counts(sent)
                         && through.contains(counter.next(sent)))
@@ -142,8 +146,11 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
     }
 
     private static String function(Command command) {
-        boolean locked = command instanceof Command.Write write && write.fenced();
-        return locked ? "locked-write" : command.function();
+        return isLocked(command) ? "locked-write" : command.function();
+    }
+
+    static boolean isLocked(Command command) {
+        return command instanceof Command.Write write && write.fenced();
     }
 
     private static String argument(Command command) {
@@ -172,15 +179,17 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
         return new Candidate(frame.rewritten(yaml), steps, through);
     }
 
-    /** The scenario with the default values of settings that count nodes, such as quorums. */
-    static Draft withoutCounts(Draft frame) {
+    /** This candidate, and if that differs, one with the defaults of settings that count nodes, such as quorums. */
+    List<Candidate> alsoWithDefaultCounts() {
         Draft plain = frame;
         for (String key : frame.keys("cluster.settings")) {
             String path = "cluster.settings." + key;
             boolean counts = frame.text(path).matches("\\d+") && !key.equals("log-messages");
             plain = counts ? plain.without(path) : plain;
         }
-        return plain;
+        return plain.yaml().equals(frame.yaml())
+                ? List.of(this)
+                : List.of(this, new Candidate(plain, steps, through));
     }
 
     // Time

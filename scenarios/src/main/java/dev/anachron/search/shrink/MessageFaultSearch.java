@@ -89,9 +89,7 @@ final class MessageFaultSearch {
         for (String node : dispensable(setup)) {
             frame = frame.withoutParty(node);
         }
-        Candidate calm = new Candidate(frame, whole.steps());
-        Candidate usual = calm.with(Candidate::withoutCounts);
-        return usual.frame().yaml().equals(frame.yaml()) ? List.of(calm) : List.of(calm, usual);
+        return new Candidate(frame, whole.steps()).alsoWithDefaultCounts();
     }
 
     /** All nodes except a few. Those that a client uses are preferred. */

@@ -1,7 +1,5 @@
 package dev.anachron.search.shrink;
 
-import dev.anachron.engine.Run;
-import dev.anachron.engine.Simulation;
 import dev.anachron.run.blame.ForcedDeliveries;
 import dev.anachron.run.blame.ForcedDeliveries.Place;
 import dev.anachron.trace.TraceEvent;
@@ -59,7 +57,7 @@ final class Schedule {
     private static SortedSet<Place> through(Candidate candidate) {
         ForcedDeliveries.Counter counter = new ForcedDeliveries.Counter();
         SortedMap<Long, Place> places = new TreeMap<>();
-        for (TraceEvent event : run(candidate).trace().events()) {
+        for (TraceEvent event : candidate.run().trace().events()) {
             if (event instanceof Sent sent && ForcedDeliveries.Counter.counts(sent)) {
                 places.put(sent.id(), counter.next(sent));
             } else if (event instanceof Dropped dropped) {
@@ -67,10 +65,6 @@ final class Schedule {
             }
         }
         return new TreeSet<>(places.values());
-    }
-
-    private static Run run(Candidate candidate) {
-        return Simulation.run(candidate.setup().orElseThrow(), candidate.seed());
     }
 
     /** Gives all messages the same latency, except one. */
@@ -87,7 +81,8 @@ final class Schedule {
 
     /** For each message, a fault that delays it: with all of its type, or alone. */
     private static List<String> late(Candidate candidate) {
-        return run(candidate)
+        return candidate
+                .run()
                 .trace()
                 .of(Sent.class)
                 .filter(ForcedDeliveries.Counter::counts)

@@ -68,7 +68,7 @@ final class Scripting {
             if (operation.client().equals(client.settings().id())) {
                 Command command = operation.command();
                 long at = operation.invokedNanos();
-                if (isLocked(command)) {
+                if (Candidate.isLocked(command)) {
                     Command.Write write = (Command.Write) command;
                     command =
                             new Command.Write(write.key(), write.value(), Command.Write.OWN_TOKEN);
@@ -83,10 +83,6 @@ final class Scripting {
         return steps;
     }
 
-    private static boolean isLocked(Command command) {
-        return command instanceof Command.Write write && write.fenced();
-    }
-
     /**
      * Moves a pause between a client's check of its clock and its write into the step that does
      * both.
@@ -97,7 +93,8 @@ final class Scripting {
             String fault = "faults." + i;
             String paused = scripted.frame().text(fault + ".pause");
             for (ScriptStep step : scripted.steps()) {
-                if (isLocked(step.command()) && paused.equals(step.client().name())) {
+                if (Candidate.isLocked(step.command())
+                        && paused.equals(step.client().name())) {
                     String before = Quantities.durationText(step.atNanos() - SimTime.MILLI);
                     interrupted.add(scripted.with(frame -> frame.with(fault + ".at", before)
                             .with(fault + ".pause", "{ on: " + paused + ", within: handler }")));

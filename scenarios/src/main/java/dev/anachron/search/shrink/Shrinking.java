@@ -86,25 +86,10 @@ final class Shrinking {
     }
 
     private void parts() {
-        int faults = smallest().frame().size("faults");
-        List<Integer> numbers = new ArrayList<>();
-        for (int i = 1; i <= faults; i++) {
-            numbers.add(i);
-        }
-        Candidate whole = smallest();
-        trying.fewest(numbers, kept -> without(whole, numbers, kept));
+        trying.fewestFaults();
         new TriggeredFaults(trying).reduce();
         clients();
         nodes();
-    }
-
-    static Candidate without(Candidate whole, List<Integer> all, List<Integer> kept) {
-        Draft frame = whole.frame();
-        for (int i = all.size(); i >= 1; i--) {
-            frame = kept.contains(i) ? frame : frame.without("faults." + i);
-        }
-        Draft rest = kept.isEmpty() ? frame.without("faults") : frame;
-        return whole.with(unused -> rest);
     }
 
     private void clients() {
@@ -134,12 +119,7 @@ final class Shrinking {
         }
         List<Candidate> fewer = new ArrayList<>();
         for (List<String> kept : smallSets(nodes)) {
-            Candidate rest = whole.with(frame -> only(frame, nodes, kept));
-            fewer.add(rest);
-            Candidate plain = rest.with(Candidate::withoutCounts);
-            if (!plain.frame().yaml().equals(rest.frame().yaml())) {
-                fewer.add(plain);
-            }
+            fewer.addAll(whole.with(frame -> only(frame, nodes, kept)).alsoWithDefaultCounts());
         }
         trying.first(fewer);
     }

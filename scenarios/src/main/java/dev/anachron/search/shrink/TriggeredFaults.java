@@ -5,7 +5,6 @@ import dev.anachron.scenario.Setup.PlannedFault;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Reduces faults that wait for events. They find their moments with other seeds, too, so a fault that only changed the course
@@ -25,11 +24,7 @@ record TriggeredFaults(Trying trying) {
             return;
         }
         while (trying.first(withOneLess()) >= 0) {
-            Candidate whole = trying.smallest();
-            List<Integer> all = IntStream.rangeClosed(1, whole.frame().size("faults"))
-                    .boxed()
-                    .toList();
-            trying.fewest(all, kept -> Shrinking.without(whole, all, kept));
+            trying.fewestFaults();
         }
         for (int i = 1; i <= trying.smallest().frame().size("faults"); i++) {
             simplify("faults." + i);

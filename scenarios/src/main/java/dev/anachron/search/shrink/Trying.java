@@ -1,5 +1,6 @@
 package dev.anachron.search.shrink;
 
+import dev.anachron.load.Draft;
 import dev.anachron.search.parallel.InOrder;
 import dev.anachron.search.shrink.Shrink.Budget;
 import dev.anachron.search.shrink.Shrink.Watcher;
@@ -7,6 +8,7 @@ import dev.anachron.search.shrink.Shrink.Watcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Tries several candidates in parallel, and selects the first in their order that still breaks the
@@ -43,11 +45,6 @@ final class Trying {
         return runs >= budget.runs() || System.nanoTime() - begunNanos > budget.nanos();
     }
 
-    /** Returns to an earlier candidate, since later ones were no improvement. */
-    void back(Candidate before) {
-        smallest = before;
-    }
-
     boolean take(Candidate candidate) {
         return first(List.of(candidate)) == 0;
     }
@@ -61,8 +58,10 @@ final class Trying {
             return -1;
         }
         List<Integer> found = new ArrayList<>();
-        InOrder<Boolean> inOrder =
-                new InOrder<>(Math.min(budget.jobs(), candidates.size()), work(candidates));
+        InOrder<Candidate, Boolean> inOrder = new InOrder<>(
+                Math.min(budget.jobs(), candidates.size()),
+                index -> candidates.get((int) index),
+                work());
         try {
             inOrder.run(0, candidates.size(), (task, fails) -> {
                 runs++;
@@ -103,6 +102,23 @@ final class Trying {
         return left;
     }
 
+    /** Removes as many faults as possible. */
+    void fewestFaults() {
+        Candidate whole = smallest;
+        List<Integer> all =
+                IntStream.rangeClosed(1, whole.frame().size("faults")).boxed().toList();
+        fewest(all, kept -> without(whole, all, kept));
+    }
+
+    private static Candidate without(Candidate whole, List<Integer> all, List<Integer> kept) {
+        Draft frame = whole.frame();
+        for (int i = all.size(); i >= 1; i--) {
+            frame = kept.contains(i) ? frame : frame.without("faults." + i);
+        }
+        Draft rest = kept.isEmpty() ? frame.without("faults") : frame;
+        return whole.with(unused -> rest);
+    }
+
     /** Goes through the list once, and removes each stretch of this size that is not needed. */
     private <T> List<T> thinned(List<T> all, int size, Function<List<T>, Candidate> candidate) {
         List<T> left = all;
@@ -124,11 +140,10 @@ final class Trying {
         return left;
     }
 
-    private InOrder.Work<Boolean> work(List<Candidate> candidates) {
+    private InOrder.Work<Candidate, Boolean> work() {
         return new InOrder.Work<>() {
             @Override
-            public Boolean result(long task) {
-                Candidate candidate = candidates.get((int) task);
+            public Boolean result(Candidate candidate) {
                 return candidate
                         .setup()
                         .filter(setup -> test.fails(setup, candidate.seed()))
@@ -136,7 +151,7 @@ final class Trying {
             }
 
             @Override
-            public Boolean givenUp(long task) {
+            public Boolean givenUp(Candidate candidate) {
                 return false;
             }
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The remaining tasks of a sweep as numbered batches for a crew, and the resulting lines. */
-final class Batches implements InOrder.Work<List<List<RunLine>>> {
+final class Batches implements InOrder.Work<List<Task>, List<List<RunLine>>> {
     private final Plan plan;
     private final Design design;
     private final SweepFolder folder;
@@ -38,16 +38,15 @@ final class Batches implements InOrder.Work<List<List<RunLine>>> {
     }
 
     @Override
-    public List<List<RunLine>> result(long batch) {
-        List<Task> tasks = tasks(batch);
+    public List<List<RunLine>> result(List<Task> tasks) {
         List<Task> unknown = tasks.stream().filter(task -> known(task) == null).toList();
         List<List<Ending>> endings = unknown.isEmpty() ? List.of() : crew.run(unknown);
         return lines(tasks, task -> endings.get(unknown.indexOf(task)));
     }
 
     @Override
-    public List<List<RunLine>> givenUp(long batch) {
-        return lines(tasks(batch), plan.trials()::givenUp);
+    public List<List<RunLine>> givenUp(List<Task> tasks) {
+        return lines(tasks, plan.trials()::givenUp);
     }
 
     @Override
@@ -55,7 +54,7 @@ final class Batches implements InOrder.Work<List<List<RunLine>>> {
         return crew.patienceNanos();
     }
 
-    private List<Task> tasks(long batch) {
+    List<Task> tasks(long batch) {
         List<Task> tasks = new ArrayList<>();
         long first = from + batch * size;
         for (long task = first; task < Math.min(first + size, until); task++) {

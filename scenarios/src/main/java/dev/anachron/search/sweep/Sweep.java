@@ -1,6 +1,7 @@
 package dev.anachron.search.sweep;
 
 import dev.anachron.result.CannotWriteException;
+import dev.anachron.result.ShutdownHook;
 import dev.anachron.result.StoredSweep;
 import dev.anachron.result.SweepFolder;
 import dev.anachron.search.parallel.Engine;
@@ -58,9 +59,9 @@ public final class Sweep {
             return;
         }
         Batches batches = new Batches(plan, folder, crew);
-        InOrder<List<List<RunLine>>> workers = new InOrder<>(crew.jobs(), batches);
-        Thread keeper = new Thread(() -> keep(workers));
-        Runtime.getRuntime().addShutdownHook(keeper);
+        InOrder<List<Task>, List<List<RunLine>>> workers =
+                new InOrder<>(crew.jobs(), batches::tasks, batches);
+        ShutdownHook keeper = ShutdownHook.add(() -> keep(workers));
         List<RunLine> seed = new ArrayList<>();
         try {
             workers.run(
@@ -79,22 +80,11 @@ public final class Sweep {
         } catch (UncheckedIOException e) {
             throw new CannotWriteException("cannot keep what is finished: "
                     + Objects.requireNonNull(e.getCause()).getMessage());
-        } catch (IllegalStateException e) {
-            throw e.getCause() instanceof EngineException engine ? engine : e;
         } finally {
-            forget(keeper);
-        }
-    }
-
-    /**
-     * Blocks this thread after an interruption, so that it prints nothing. The thread that keeps
-     * the finished runs prints the message.
-     */
-    private static void forget(Thread keeper) throws InterruptedException {
-        try {
-            Runtime.getRuntime().removeShutdownHook(keeper);
-        } catch (IllegalStateException e) {
-            Thread.currentThread().join(); // until Java ends
+            if (!keeper.remove()) {
+                // Blocks until Java ends, so that only the hooks print after an interruption.
+                Thread.currentThread().join();
+            }
         }
     }
 
@@ -116,7 +106,7 @@ public final class Sweep {
     }
 
     /** Keeps all finished seeds when the program is interrupted. */
-    private synchronized void keep(InOrder<List<List<RunLine>>> workers) {
+    private synchronized void keep(InOrder<List<Task>, List<List<RunLine>>> workers) {
         try {
             List<List<RunLine>> tasks =
                     workers.beyond().stream().flatMap(List::stream).toList();

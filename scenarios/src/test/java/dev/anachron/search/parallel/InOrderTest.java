@@ -22,15 +22,16 @@ class InOrderTest {
 
     private final List<String> taken = new ArrayList<>();
 
-    private static InOrder.Work<String> work(long patienceNanos, LongFunction<String> result) {
+    private static InOrder.Work<Long, String> work(
+            long patienceNanos, LongFunction<String> result) {
         return new InOrder.Work<>() {
             @Override
-            public String result(long task) {
+            public String result(Long task) {
                 return result.apply(task);
             }
 
             @Override
-            public String givenUp(long task) {
+            public String givenUp(Long task) {
                 return task + " given up";
             }
 
@@ -50,10 +51,11 @@ class InOrderTest {
     @ValueSource(ints = {1, 2, 7})
     void inOrderWithAnyNumberOfThreads(int jobs) throws Exception {
         // The later a task, the sooner it is done.
-        InOrder<String> workers = new InOrder<>(jobs, work(MINUTE_NANOS, task -> {
-            long spent = LongStream.range(0, 1_000 * (50 - task)).sum();
-            return spent < 0 ? "never" : Long.toString(task);
-        }));
+        InOrder<Long, String> workers =
+                new InOrder<>(jobs, Long::valueOf, work(MINUTE_NANOS, task -> {
+                    long spent = LongStream.range(0, 1_000 * (50 - task)).sum();
+                    return spent < 0 ? "never" : Long.toString(task);
+                }));
         workers.run(3, 50, this::take);
         assertThat(taken)
                 .isEqualTo(LongStream.range(3, 50).mapToObj(Long::toString).toList());
@@ -61,7 +63,8 @@ class InOrderTest {
 
     @Test
     void theSinkMayHaveEnough() throws Exception {
-        InOrder<String> workers = new InOrder<>(3, work(MINUTE_NANOS, Long::toString));
+        InOrder<Long, String> workers =
+                new InOrder<>(3, Long::valueOf, work(MINUTE_NANOS, Long::toString));
         workers.run(0, Long.MAX_VALUE, (task, result) -> {
             taken.add(result);
             return task < 4;
@@ -73,7 +76,7 @@ class InOrderTest {
     @Test
     void whatHangsIsGivenUpAndTheOthersGoOn() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        InOrder<String> workers = new InOrder<>(1, work(50_000_000, task -> {
+        InOrder<Long, String> workers = new InOrder<>(1, Long::valueOf, work(50_000_000, task -> {
             if (task == 1 || task == 2) {
                 try {
                     never.await();
@@ -92,7 +95,7 @@ class InOrderTest {
     void noThreadRunsFarAhead() throws Exception {
         AtomicLong furthest = new AtomicLong();
         CountDownLatch first = new CountDownLatch(1);
-        InOrder<String> workers = new InOrder<>(2, work(MINUTE_NANOS, task -> {
+        InOrder<Long, String> workers = new InOrder<>(2, Long::valueOf, work(MINUTE_NANOS, task -> {
             furthest.accumulateAndGet(task, Math::max);
             if (task == 0) {
                 try {
@@ -110,7 +113,7 @@ class InOrderTest {
 
     @Test
     void aFaultOfOurOwnIsNotHidden() {
-        InOrder<String> workers = new InOrder<>(2, work(MINUTE_NANOS, task -> {
+        InOrder<Long, String> workers = new InOrder<>(2, Long::valueOf, work(MINUTE_NANOS, task -> {
             throw new IllegalArgumentException("task " + task);
         }));
         assertThatThrownBy(() -> workers.run(0, 5, this::take))

@@ -1,12 +1,12 @@
 package dev.anachron.real.process;
 
+import dev.anachron.program.DaemonThreads;
+
 /** Threads that do not keep Java from ending. */
 public final class Daemons {
     private Daemons() {}
 
     public static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "anachron-real");
-        thread.setDaemon(true);
-        return thread;
+        return new DaemonThreads("anachron-real").newThread(work);
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.real.process;
 
+import dev.anachron.result.ShutdownHook;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +34,7 @@ public final class Supervisor implements AutoCloseable {
     private final Process shell;
     private final List<ServerProcess> servers = new ArrayList<>();
     private final Set<ProcessHandle> owned = new LinkedHashSet<>();
-    private final Thread onExit = new Thread(this::end);
+    private final ShutdownHook onExit;
     private boolean ended;
 
     public Supervisor() throws IOException {
@@ -41,7 +43,7 @@ public final class Supervisor implements AutoCloseable {
         shell = new ProcessBuilder("setsid", "sh", "-c", SCRIPT, "sh", folder.toString())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        Runtime.getRuntime().addShutdownHook(onExit);
+        onExit = ShutdownHook.add(this::end);
     }
 
     public Path folder() {
@@ -128,10 +130,6 @@ public final class Supervisor implements AutoCloseable {
     @Override
     public void close() {
         end();
-        try {
-            Runtime.getRuntime().removeShutdownHook(onExit);
-        } catch (IllegalStateException e) {
-            // Java is ending, and the servers already have.
-        }
+        onExit.remove();
     }
 }

@@ -1,0 +1,28 @@
+package dev.anachron.cli.terminal;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command with its output. Its call returns one of the codes in {@link Exit}. */
+@Command
+public abstract class Subcommand implements Callable<Integer> {
+    @Spec
+    protected CommandSpec spec;
+
+    protected final Terminal terminal() {
+        return Terminal.of(spec.commandLine());
+    }
+
+    /** Prints a line on standard output. */
+    protected final void line(String text) {
+        spec.commandLine().getOut().println(text);
+    }
+
+    /** The error for wrong arguments. */
+    protected final ParameterException usage(String why) {
+        return new ParameterException(spec.commandLine(), why);
+    }
+}
