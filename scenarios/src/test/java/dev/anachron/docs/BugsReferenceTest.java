@@ -12,6 +12,7 @@ import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Spelling;
 import dev.anachron.workload.coordination.WatchBug;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -139,8 +140,8 @@ class BugsReferenceTest {
     @Test
     void everySwitchOfRaftHasAScenarioThatExposesIt() {
         for (Bug bug : Bug.values()) {
-            assertThat(exposures("raft", bug.text()))
-                    .as(bug.text())
+            assertThat(exposures("raft", Spelling.of(bug)))
+                    .as(Spelling.of(bug))
                     .isNotEmpty()
                     .noneMatch(exposure -> exposure.caught().isEmpty());
         }
@@ -149,8 +150,8 @@ class BugsReferenceTest {
     @Test
     void everySwitchOfTransactionsHasAScenarioThatExposesIt() {
         for (var bug : dev.anachron.protocol.transactions.Bug.values()) {
-            assertThat(exposures("transactions", bug.text()))
-                    .as(bug.text())
+            assertThat(exposures("transactions", Spelling.of(bug)))
+                    .as(Spelling.of(bug))
                     .isNotEmpty()
                     .noneMatch(exposure -> exposure.caught().isEmpty());
         }
@@ -175,67 +176,67 @@ class BugsReferenceTest {
 
     private static Map<String, Map<String, String>> switches() {
         Map<String, Map<String, String>> all = new LinkedHashMap<>();
-        all.put("raft", switches(Bug.values(), Bug::text, Bug::mistake));
+        all.put("raft", switches(Bug.values(), Spelling::of, Bug::mistake));
         all.put(
                 "paxos",
                 switches(
                         dev.anachron.protocol.paxos.Bug.values(),
-                        dev.anachron.protocol.paxos.Bug::text,
+                        Spelling::of,
                         dev.anachron.protocol.paxos.Bug::mistake));
         all.put(
                 "zab",
                 switches(
                         dev.anachron.protocol.zab.Bug.values(),
-                        dev.anachron.protocol.zab.Bug::text,
+                        Spelling::of,
                         dev.anachron.protocol.zab.Bug::mistake));
         all.put(
                 "pbft",
                 switches(
                         dev.anachron.protocol.pbft.Bug.values(),
-                        dev.anachron.protocol.pbft.Bug::text,
+                        Spelling::of,
                         dev.anachron.protocol.pbft.Bug::mistake));
         all.put(
                 "primary-backup",
                 switches(
                         dev.anachron.protocol.primarybackup.Bug.values(),
-                        dev.anachron.protocol.primarybackup.Bug::text,
+                        Spelling::of,
                         dev.anachron.protocol.primarybackup.Bug::mistake));
         all.put(
                 "clocks",
                 switches(
                         dev.anachron.protocol.clocks.Bug.values(),
-                        dev.anachron.protocol.clocks.Bug::text,
+                        Spelling::of,
                         dev.anachron.protocol.clocks.Bug::mistake));
         all.put(
                 "transactions",
                 switches(
                         dev.anachron.protocol.transactions.Bug.values(),
-                        dev.anachron.protocol.transactions.Bug::text,
+                        Spelling::of,
                         dev.anachron.protocol.transactions.Bug::mistake));
         all.put(
                 "gossip",
                 switches(
                         dev.anachron.protocol.gossip.Bug.values(),
-                        dev.anachron.protocol.gossip.Bug::text,
+                        Spelling::of,
                         dev.anachron.protocol.gossip.Bug::mistake));
         all.put(
                 RECIPES,
                 switches(
                         dev.anachron.workload.coordination.Bug.values(),
-                        dev.anachron.workload.coordination.Bug::text,
+                        Spelling::of,
                         dev.anachron.workload.coordination.Bug::mistake));
-        all.put(COPIES, switches(WatchBug.values(), WatchBug::text, WatchBug::mistake));
+        all.put(COPIES, switches(WatchBug.values(), Spelling::of, WatchBug::mistake));
         all.put(
                 "cache",
                 switches(
                         dev.anachron.protocol.cache.Bug.values(),
-                        dev.anachron.protocol.cache.Bug::text,
+                        Spelling::of,
                         dev.anachron.protocol.cache.Bug::mistake));
         all.put(
                 "generals",
                 switches(
                         dev.anachron.protocol.generals.Bug.values(),
-                        dev.anachron.protocol.generals.Bug::text,
+                        Spelling::of,
                         dev.anachron.protocol.generals.Bug::mistake));
         all.put(
                 "lock",
@@ -249,10 +250,10 @@ class BugsReferenceTest {
     private static Map<String, String> seen() {
         Map<String, String> seen = new LinkedHashMap<>();
         for (Bug bug : Bug.values()) {
-            seen.put(bug.text(), bug.seen().replaceAll(" (#|PR )\\d+", ""));
+            seen.put(Spelling.of(bug), bug.seen().replaceAll(" (#|PR )\\d+", ""));
         }
         for (var bug : dev.anachron.protocol.paxos.Bug.values()) {
-            seen.put(bug.text(), bug.seen().replaceAll(" (#|PR )\\d+", ""));
+            seen.put(Spelling.of(bug), bug.seen().replaceAll(" (#|PR )\\d+", ""));
         }
         return seen;
     }

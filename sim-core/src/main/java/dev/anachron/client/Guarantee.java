@@ -1,6 +1,7 @@
 package dev.anachron.client;
 
 import dev.anachron.base.Version;
+import dev.anachron.spi.Spelling;
 
 /**
  * The guarantees that a session can demand of every read, from any replica (Terry and others,
@@ -8,22 +9,16 @@ import dev.anachron.base.Version;
  */
 public enum Guarantee {
     /** No guarantee. */
-    NONE("none"),
+    NONE,
     /** Everything that it has read: values never go backwards for this client. */
-    MONOTONIC_READS("monotonic-reads"),
+    MONOTONIC_READS,
     /** Its own latest write. */
-    READ_YOUR_WRITES("read-your-writes"),
+    READ_YOUR_WRITES,
     /** Both, so everything on which its next operation may depend. */
-    CAUSAL("causal");
-
-    private final String text;
-
-    Guarantee(String text) {
-        this.text = text;
-    }
+    CAUSAL;
 
     public String text() {
-        return text;
+        return Spelling.of(this);
     }
 
     /** The version that the answering replica must have applied. */

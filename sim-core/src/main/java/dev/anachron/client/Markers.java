@@ -1,21 +1,17 @@
 package dev.anachron.client;
 
+import dev.anachron.spi.Spelling;
+
 /** The number of markers that a session keeps if several shards have a log each. */
 public enum Markers {
     /** One for each shard, since positions in different logs cannot be compared. */
-    PER_SHARD("per-shard"),
+    PER_SHARD,
     /** A known mistake: only the last marker, from any log. */
-    ONE("one"),
+    ONE,
     /** A known mistake: only the highest position in any log. */
-    ONE_HIGHEST("one-highest");
-
-    private final String text;
-
-    Markers(String text) {
-        this.text = text;
-    }
+    ONE_HIGHEST;
 
     public String text() {
-        return text;
+        return Spelling.of(this);
     }
 }

@@ -1,24 +1,20 @@
 package dev.anachron.client;
 
+import dev.anachron.spi.Spelling;
+
 /**
  * Decides which node a client asks next if a replica has not applied enough, or its copy is too
  * old.
  */
 public enum WhenBehind {
     /** The next node of its policy. */
-    ANOTHER("another"),
+    ANOTHER,
     /** The leader if the client knows it, otherwise the next node of its policy. */
-    LEADER("leader"),
+    LEADER,
     /** The leader, for this read and all later ones. */
-    LEADER_FOR_GOOD("leader-for-good");
-
-    private final String text;
-
-    WhenBehind(String text) {
-        this.text = text;
-    }
+    LEADER_FOR_GOOD;
 
     public String text() {
-        return text;
+        return Spelling.of(this);
     }
 }

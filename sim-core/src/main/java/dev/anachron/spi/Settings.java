@@ -53,6 +53,11 @@ public final class Settings {
         return get(name, Long.class);
     }
 
+    /** For a setting that may be missing. */
+    public long duration(String name, long otherwise) {
+        return has(name) ? duration(name) : otherwise;
+    }
+
     public List<Long> durations(String name) {
         return ((List<?>) get(name, List.class)).stream().map(Long.class::cast).toList();
     }
@@ -79,6 +84,11 @@ public final class Settings {
 
     public long number(String name) {
         return get(name, Long.class);
+    }
+
+    /** For a setting that may be missing. */
+    public long number(String name, long otherwise) {
+        return has(name) ? number(name) : otherwise;
     }
 
     /** In bytes, or bytes per second. */

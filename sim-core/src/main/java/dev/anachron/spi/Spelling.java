@@ -1,6 +1,8 @@
 package dev.anachron.spi;
 
+import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -10,6 +12,10 @@ public final class Spelling {
 
     public static String of(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public static List<String> all(Enum<?>[] constants) {
+        return Arrays.stream(constants).map(Spelling::of).toList();
     }
 
     /** The constant that is written like this; settings hold no other words. */

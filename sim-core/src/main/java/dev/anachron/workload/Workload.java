@@ -23,7 +23,7 @@ public interface Workload {
 
     /** The value of {@link #UNTIL}. */
     static long until(Settings settings) {
-        return settings.has(UNTIL.name()) ? settings.duration(UNTIL.name()) : SimTime.NEVER;
+        return settings.duration(UNTIL.name(), SimTime.NEVER);
     }
 
     /** The next command. All random choices come from {@code random}, the client's own stream. */

@@ -118,7 +118,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
             return new Jump(settings.duration("jump"));
         }
         if (settings.has("strobe")) {
-            long period = settings.has(PERIOD) ? settings.duration(PERIOD) : PERIOD_NANOS;
+            long period = settings.duration(PERIOD, PERIOD_NANOS);
             return new Strobe(settings.duration("strobe"), period);
         }
         return settings.flag("frozen") ? new Frozen() : new Correction(slewPpb);

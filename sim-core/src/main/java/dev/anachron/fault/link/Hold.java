@@ -1,5 +1,6 @@
 package dev.anachron.fault.link;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -34,7 +35,7 @@ public record Hold(String name, long atMost) implements Trouble {
             Hold::of);
 
     private static Hold of(Settings settings) {
-        long atMost = settings.has("at-most") ? settings.number("at-most") : Long.MAX_VALUE;
+        long atMost = settings.number("at-most", Long.MAX_VALUE);
         if (atMost < 1) {
             throw new IllegalArgumentException(
                     "'at-most' is " + atMost + "; expected at least one message");
@@ -51,7 +52,7 @@ public record Hold(String name, long atMost) implements Trouble {
     public Fault.Strike told(Fault.Strike strike, String messages) {
         String held = atMost == Long.MAX_VALUE
                 ? "Messages "
-                : "At most " + atMost + (atMost == 1 ? " message " : " messages ");
+                : "At most " + Counts.of(atMost, "message") + " ";
         return strike.told(
                 held + messages + (atMost == 1 ? " was" : " were") + " held back from here on.",
                 "The messages " + messages + " that had been held back went on, all at once.");

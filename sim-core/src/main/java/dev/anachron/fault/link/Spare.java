@@ -30,7 +30,7 @@ public record Spare(long withinNanos) implements Trouble {
             Spare::of);
 
     private static Spare of(Settings settings) {
-        return new Spare(settings.has("within") ? settings.duration("within") : SimTime.NEVER);
+        return new Spare(settings.duration("within", SimTime.NEVER));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.anachron.fault.partition;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.fault.Fault;
+import dev.anachron.fault.World;
 import dev.anachron.network.Envelope;
 import dev.anachron.network.Fate;
 import dev.anachron.network.LinkRule;
@@ -15,9 +17,19 @@ final class Cut implements LinkRule {
     private final Set<Topology.Link> links;
     private final Fate drop;
 
-    Cut(List<Topology.Link> links, String what) {
+    private Cut(List<Topology.Link> links, String what) {
         this.links = new LinkedHashSet<>(links);
         this.drop = new Fate.Drop(what);
+    }
+
+    /** Begins a partition, whose parts are written like {@code n1 | n2 n3}. */
+    static Fault.Strike inject(
+            World world, List<Topology.Link> links, String parts, List<NodeId> concerned) {
+        String what = "partition " + parts;
+        Cut rule = new Cut(links, what);
+        world.install(rule);
+        return new Fault.Strike(what, concerned, () -> world.remove(rule))
+                .told("The network split: " + parts + ".", "The split ended: " + parts + ".");
     }
 
     @Override

@@ -26,16 +26,11 @@ public record CutLinks(List<Topology.Link> links) implements Fault {
 
     @Override
     public Strike inject(World world) {
-        String parts = text();
-        String what = "partition " + parts;
-        Cut rule = new Cut(links, what);
-        world.install(rule);
         List<NodeId> concerned = links.stream()
                 .flatMap(link -> Stream.of(link.from(), link.to()))
                 .distinct()
                 .toList();
-        return new Strike(what, concerned, () -> world.remove(rule))
-                .told("The network split: " + parts + ".", "The split ended: " + parts + ".");
+        return Cut.inject(world, links, text(), concerned);
     }
 
     /** {@code n1 ⇹ n3, n2 ⇥ n4}: two opposite links are written as one. */

@@ -57,12 +57,8 @@ public record Partition(List<List<String>> groups, boolean oneWay) implements Fa
         String parts = parties.stream()
                 .map(Targets::text)
                 .collect(Collectors.joining(oneWay ? " ⇥ " : " | "));
-        String what = "partition " + parts;
-        Cut rule = new Cut(between(parties), what);
-        world.install(rule);
         List<NodeId> concerned = parties.stream().flatMap(List::stream).toList();
-        return new Strike(what, concerned, () -> world.remove(rule))
-                .told("The network split: " + parts + ".", "The split ended: " + parts + ".");
+        return Cut.inject(world, between(parties), parts, concerned);
     }
 
     private List<Topology.Link> between(List<List<NodeId>> parties) {

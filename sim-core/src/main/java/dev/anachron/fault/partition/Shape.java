@@ -14,7 +14,7 @@ import java.util.List;
  */
 enum Shape {
     /** The first half of the nodes and the rest, which is larger if their number is odd. */
-    HALVES("halves", 2) {
+    HALVES(2) {
         @Override
         Parts parts(List<NodeId> nodes, RandomStream random) {
             return split(nodes, nodes.size() / 2);
@@ -22,7 +22,7 @@ enum Shape {
     },
 
     /** Two random halves. */
-    RANDOM_HALVES("random-halves", 2) {
+    RANDOM_HALVES(2) {
         @Override
         Parts parts(List<NodeId> nodes, RandomStream random) {
             return split(random.shuffled(nodes), nodes.size() / 2);
@@ -30,7 +30,7 @@ enum Shape {
     },
 
     /** One random node and the rest. */
-    ONE("one", 2) {
+    ONE(2) {
         @Override
         Parts parts(List<NodeId> nodes, RandomStream random) {
             return split(random.shuffled(nodes), 1);
@@ -38,17 +38,13 @@ enum Shape {
     },
 
     /** Two random halves that cannot reach each other, and one node that reaches both. */
-    BRIDGE("bridge", 3) {
+    BRIDGE(3) {
         @Override
         Parts parts(List<NodeId> nodes, RandomStream random) {
-            List<NodeId> order = random.shuffled(nodes);
-            NodeId bridge = order.get(nodes.size() / 2);
-            List<NodeId> here = order.subList(0, nodes.size() / 2);
-            List<NodeId> there = order.subList(nodes.size() / 2 + 1, nodes.size());
-            List<Topology.Link> cut = new ArrayList<>(Topology.links(here, there));
-            cut.addAll(Topology.links(there, here));
-            return new Parts(
-                    Targets.text(here) + " | " + Targets.text(there) + ", bridge " + bridge, cut);
+            List<NodeId> order = new ArrayList<>(random.shuffled(nodes));
+            NodeId bridge = order.remove(nodes.size() / 2);
+            Parts halves = split(order, nodes.size() / 2);
+            return new Parts(halves.text() + ", bridge " + bridge, halves.cut());
         }
     },
 
@@ -56,7 +52,7 @@ enum Shape {
      * Every node reaches a majority, and no two the same one: the majority around it on a random
      * ring. With three nodes, each reaches itself and its predecessor.
      */
-    MAJORITIES_RING("majorities-ring", 3) {
+    MAJORITIES_RING(3) {
         @Override
         Parts parts(List<NodeId> nodes, RandomStream random) {
             List<NodeId> ring = random.shuffled(nodes);
@@ -76,17 +72,10 @@ enum Shape {
     /** The links that are cut, and their description. */
     record Parts(String text, List<Topology.Link> cut) {}
 
-    private final String word;
     private final int nodesAtLeast;
 
-    Shape(String word, int nodesAtLeast) {
-        this.word = word;
+    Shape(int nodesAtLeast) {
         this.nodesAtLeast = nodesAtLeast;
-    }
-
-    /** Its name in scenarios. */
-    String word() {
-        return word;
     }
 
     int nodesAtLeast() {

@@ -3,16 +3,15 @@ package dev.anachron.fault.partition;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
+import dev.anachron.spi.Spelling;
 import dev.anachron.trace.FaultType;
 
-import java.util.Arrays;
 import java.util.List;
 
 /** A partition of all nodes with a named shape. */
 public record Shaped(String shape) implements Fault {
     /** The names of the shapes. */
-    public static final List<String> SHAPES =
-            Arrays.stream(Shape.values()).map(Shape::word).toList();
+    public static final List<String> SHAPES = Spelling.all(Shape.values());
 
     /** The least number of nodes that this shape of partition needs. */
     public static int nodesAtLeast(String shape) {
@@ -20,10 +19,7 @@ public record Shaped(String shape) implements Fault {
     }
 
     private static Shape of(String word) {
-        return Arrays.stream(Shape.values())
-                .filter(shape -> shape.word().equals(word))
-                .findFirst()
-                .orElseThrow();
+        return Spelling.constant(Shape.class, word);
     }
 
     @Override
@@ -44,11 +40,6 @@ public record Shaped(String shape) implements Fault {
     @Override
     public Strike inject(World world) {
         Shape.Parts shape = of(this.shape).parts(world.nodes(), world.random());
-        String parts = shape.text();
-        String what = "partition " + parts;
-        Cut rule = new Cut(shape.cut(), what);
-        world.install(rule);
-        return new Strike(what, world.nodes(), () -> world.remove(rule))
-                .told("The network split: " + parts + ".", "The split ended: " + parts + ".");
+        return Cut.inject(world, shape.cut(), shape.text(), world.nodes());
     }
 }

@@ -11,6 +11,7 @@ import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Processes restart one after the other, in the order of the targets, as during an upgrade.
@@ -34,6 +35,10 @@ public record RollingRestart(List<String> targets, long downNanos, long everyNan
                     arguments.settings().duration("every")));
 
     public RollingRestart {
+        check(downNanos, everyNanos);
+    }
+
+    static void check(long downNanos, long everyNanos) {
         if (everyNanos <= downNanos) {
             throw new IllegalArgumentException("the next would stop before the last is up again;"
                     + " expected 'every' longer than 'down'");
@@ -58,16 +63,18 @@ public record RollingRestart(List<String> targets, long downNanos, long everyNan
         if (nodes.isEmpty()) {
             return Strike.instant(what, nodes).toldByProcesses();
         }
-        restart(world, nodes);
+        restart(world, nodes, node -> {});
         return new Strike(what, nodes, () -> nodes.forEach(world::endCrash)).toldByProcesses();
     }
 
-    private void restart(World world, List<NodeId> nodes) {
+    void restart(World world, List<NodeId> nodes, Consumer<NodeId> whileDown) {
         NodeId first = nodes.get(0);
         world.crash(first);
+        whileDown.accept(first);
         world.after(downNanos, () -> world.endCrash(first));
         if (nodes.size() > 1) {
-            world.after(everyNanos, () -> restart(world, nodes.subList(1, nodes.size())));
+            world.after(
+                    everyNanos, () -> restart(world, nodes.subList(1, nodes.size()), whileDown));
         }
     }
 }

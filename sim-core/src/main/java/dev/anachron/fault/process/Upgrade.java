@@ -53,10 +53,7 @@ public record Upgrade(
             throw new IllegalArgumentException(
                     "an upgrade needs a version; expected for example { on: all, version: new }");
         }
-        if (everyNanos <= downNanos) {
-            throw new IllegalArgumentException("the next would stop before the last is up again;"
-                    + " expected 'every' longer than 'down'");
-        }
+        RollingRestart.check(downNanos, everyNanos);
     }
 
     @Override
@@ -103,12 +100,7 @@ public record Upgrade(
     }
 
     private void restart(World world, List<NodeId> nodes, String with) {
-        NodeId first = nodes.get(0);
-        world.crash(first);
-        world.install(first, with);
-        world.after(downNanos, () -> world.endCrash(first));
-        if (nodes.size() > 1) {
-            world.after(everyNanos, () -> restart(world, nodes.subList(1, nodes.size()), with));
-        }
+        new RollingRestart(targets, downNanos, everyNanos)
+                .restart(world, nodes, node -> world.install(node, with));
     }
 }

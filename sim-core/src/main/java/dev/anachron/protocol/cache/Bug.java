@@ -1,7 +1,5 @@
 package dev.anachron.protocol.cache;
 
-import dev.anachron.spi.Spelling;
-
 /** Mistakes of caches that a scenario can choose. */
 public enum Bug {
     FORGET_AGE(
@@ -21,10 +19,5 @@ public enum Bug {
 
     public String mistake() {
         return mistake;
-    }
-
-    /** Its name in scenarios. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

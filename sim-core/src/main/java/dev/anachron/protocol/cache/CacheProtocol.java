@@ -12,10 +12,10 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,7 +55,7 @@ public final class CacheProtocol implements Protocol {
                     "How often a cache tells a random other one what it has; 0ms for never."),
             Setting.names(
                     "bugs",
-                    Arrays.stream(Bug.values()).map(Bug::text).toList(),
+                    Spelling.all(Bug.values()),
                     "Mistakes of caches, for scenarios that show what they do."));
 
     @Override

@@ -1,7 +1,5 @@
 package dev.anachron.protocol.clocks;
 
-import dev.anachron.spi.Spelling;
-
 /** Rules that a scenario may switch off, to show what they are for. */
 public enum Bug {
     SENDING_UNCOUNTED("Sending is no event: a letter has the time of what its sender did before."),
@@ -18,10 +16,5 @@ public enum Bug {
     /** The mistake, in one sentence. */
     public String mistake() {
         return mistake;
-    }
-
-    /** Its name in scenarios. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

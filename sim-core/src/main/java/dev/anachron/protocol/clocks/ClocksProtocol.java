@@ -9,9 +9,9 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 
-import java.util.Arrays;
 import java.util.List;
 
 /** Nodes that send each other letters, each with a logical clock. */
@@ -38,7 +38,7 @@ public final class ClocksProtocol implements Protocol {
                     "How long a node waits before its next event, drawn each time."),
             Setting.names(
                     "bugs",
-                    Arrays.stream(Bug.values()).map(Bug::text).toList(),
+                    Spelling.all(Bug.values()),
                     "Rules to break, for scenarios that show why they are needed."));
 
     @Override

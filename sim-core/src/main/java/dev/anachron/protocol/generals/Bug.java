@@ -1,7 +1,5 @@
 package dev.anachron.protocol.generals;
 
-import dev.anachron.spi.Spelling;
-
 /** Rules of the paper that a scenario can break. */
 public enum Bug {
     OBEY_AT_ONCE(
@@ -19,10 +17,5 @@ public enum Bug {
     /** The mistake, with the section of the paper. */
     public String mistake() {
         return mistake;
-    }
-
-    /** Its name in scenarios. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

@@ -13,10 +13,10 @@ import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** The Byzantine generals, with their settings in scenarios. */
@@ -45,7 +45,7 @@ public final class GeneralsProtocol implements Protocol {
                     .needing(Requirement.above("traitors", 0)),
             Setting.names(
                     "bugs",
-                    Arrays.stream(Bug.values()).map(Bug::text).toList(),
+                    Spelling.all(Bug.values()),
                     "Rules of the paper to break, for scenarios that show why they are needed."));
 
     @Override

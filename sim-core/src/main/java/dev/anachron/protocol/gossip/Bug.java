@@ -1,7 +1,5 @@
 package dev.anachron.protocol.gossip;
 
-import dev.anachron.spi.Spelling;
-
 /** Naive merges that a scenario can choose. The broken form is in {@link Rules}, beside the rule. */
 public enum Bug {
     GREATEST_SUM(
@@ -24,10 +22,5 @@ public enum Bug {
 
     public String mistake() {
         return mistake;
-    }
-
-    /** Its name in scenarios. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

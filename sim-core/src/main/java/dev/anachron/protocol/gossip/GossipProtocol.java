@@ -22,7 +22,6 @@ import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** Replicas that gossip, with their settings in scenarios. */
@@ -54,13 +53,12 @@ public final class GossipProtocol implements Protocol {
                                     Command.Remove.class, "one that removes from it"))),
             Setting.names(
                     "bugs",
-                    Arrays.stream(Bug.values()).map(Bug::text).toList(),
+                    Spelling.all(Bug.values()),
                     "Rules of merging to break, for scenarios that show why they are needed."));
 
     /** The first one is the default. */
     private static Setting choice(String name, Enum<?>[] all, String meaning) {
-        return Setting.choice(
-                name, Spelling.of(all[0]), Arrays.stream(all).map(Spelling::of).toList(), meaning);
+        return Setting.choice(name, Spelling.of(all[0]), Spelling.all(all), meaning);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 
 import java.util.ArrayList;
@@ -39,9 +40,9 @@ public final class LabProtocol implements Protocol {
                     "How long a node waits for the answers of the others."),
             Setting.names(
                     "repairs",
-                    Arrays.stream(Repair.values()).map(Repair::text).toList(),
+                    Spelling.all(Repair.values()),
                     Arrays.stream(Repair.values())
-                            .map(repair -> repair.text() + ": " + repair.effect())
+                            .map(repair -> Spelling.of(repair) + ": " + repair.effect())
                             .collect(Collectors.joining("; ", "What is repaired. ", "."))));
 
     @Override

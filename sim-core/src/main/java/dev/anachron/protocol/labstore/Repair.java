@@ -1,7 +1,5 @@
 package dev.anachron.protocol.labstore;
 
-import dev.anachron.spi.Spelling;
-
 /** What is missing in the store of the lab. */
 public enum Repair {
     /** Without it, a write succeeds although fewer than WRITE_QUORUM nodes have it. */
@@ -22,9 +20,5 @@ public enum Repair {
 
     String effect() {
         return effect;
-    }
-
-    String text() {
-        return Spelling.of(this);
     }
 }

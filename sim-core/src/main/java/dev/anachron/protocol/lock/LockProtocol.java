@@ -138,7 +138,7 @@ public final class LockProtocol implements Protocol {
     }
 
     static long firstToken(NodeContext context) {
-        return context.settings().has(FIRST_TOKEN) ? context.settings().number(FIRST_TOKEN) : 1;
+        return context.settings().number(FIRST_TOKEN, 1);
     }
 
     static boolean releasesAnyHolder(NodeContext context) {

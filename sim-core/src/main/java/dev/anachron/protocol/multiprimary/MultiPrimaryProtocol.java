@@ -15,7 +15,6 @@ import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 
-import java.util.Arrays;
 import java.util.List;
 
 /** Multi-primary replication, with its settings in scenarios. */
@@ -26,7 +25,7 @@ public final class MultiPrimaryProtocol implements Protocol {
             Setting.choice(
                     "conflicts",
                     Spelling.of(Conflicts.LAST_WRITE_WINS),
-                    Arrays.stream(Conflicts.values()).map(Spelling::of).toList(),
+                    Spelling.all(Conflicts.values()),
                     "What becomes of changes whose primaries did not know of each other: the one with the later"
                             + " time wins; or all are executed in the order of their times, again if need be (Bayou);"
                             + " or objects are of types that merge them (CRDTs); or (wrong) the one that arrives"

@@ -1,7 +1,5 @@
 package dev.anachron.protocol.paxos;
 
-import dev.anachron.spi.Spelling;
-
 /** Known mistakes: a scenario can break a rule of the paper to show why it is needed. */
 public enum Bug {
     FORGET_PROMISE("An acceptor does not save what it promises (section 2.5).", ""),
@@ -48,10 +46,5 @@ public enum Bug {
     /** A project in which it was found; empty if none is known. */
     public String seen() {
         return seen;
-    }
-
-    /** Its name in scenarios. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

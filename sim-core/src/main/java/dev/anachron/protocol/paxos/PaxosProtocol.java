@@ -10,9 +10,9 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 
-import java.util.Arrays;
 import java.util.List;
 
 /** Paxos as scenarios name it. */
@@ -44,7 +44,7 @@ public final class PaxosProtocol implements Protocol {
                     .needing(Requirement.choice("proposers", Rules.ALL)),
             Setting.names(
                     "bugs",
-                    Arrays.stream(Bug.values()).map(Bug::text).toList(),
+                    Spelling.all(Bug.values()),
                     "Rules of the paper to break, for scenarios that show why they are needed."));
 
     @Override

@@ -1,7 +1,5 @@
 package dev.anachron.protocol.pbft;
 
-import dev.anachron.spi.Spelling;
-
 /** Rules of the paper that a scenario can break. The broken form is in {@link Rules}, beside the rule. */
 public enum Bug {
     SMALL_QUORUM(
@@ -29,10 +27,5 @@ public enum Bug {
     /** The mistake, with the section of the paper. */
     public String mistake() {
         return mistake;
-    }
-
-    /** Its name in scenarios. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

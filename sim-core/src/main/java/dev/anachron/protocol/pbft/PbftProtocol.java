@@ -11,9 +11,9 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
+import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 
-import java.util.Arrays;
 import java.util.List;
 
 /** PBFT, with its settings in scenarios. */
@@ -31,7 +31,7 @@ public final class PbftProtocol implements Protocol {
                             + " messages. The primary may be at most two checkpoints ahead of the last stable one."),
             Setting.names(
                     "bugs",
-                    Arrays.stream(Bug.values()).map(Bug::text).toList(),
+                    Spelling.all(Bug.values()),
                     "Rules of the paper to break, for scenarios that show why they are needed."));
 
     @Override

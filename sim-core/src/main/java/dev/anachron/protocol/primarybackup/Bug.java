@@ -1,7 +1,5 @@
 package dev.anachron.protocol.primarybackup;
 
-import dev.anachron.spi.Spelling;
-
 /** Rules that a scenario may switch off, to show what they are for. */
 public enum Bug {
     PROMOTE_LONGEST_LOG("The longest log is promoted, whatever the epoch of its last entry."),
@@ -22,10 +20,5 @@ public enum Bug {
     /** The mistake, in one sentence. */
     public String mistake() {
         return mistake;
-    }
-
-    /** Its name in scenarios. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

@@ -16,7 +16,6 @@ import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ public final class PrimaryBackupProtocol implements Protocol {
             Setting.choice(
                             "replication",
                             "async",
-                            words(Rules.Wait.values()),
+                            Spelling.all(Rules.Wait.values()),
                             "How many backups must have a change before the primary acknowledges it: all of them,"
                                     + " as many as 'acks' says, or none.")
                     .needing(Requirement.SEVERAL_NODES),
@@ -44,7 +43,7 @@ public final class PrimaryBackupProtocol implements Protocol {
             Setting.choice(
                             "backups-acknowledge",
                             "saved",
-                            words(Rules.Acknowledges.values()),
+                            Spelling.all(Rules.Acknowledges.values()),
                             "When a backup acknowledges a change: when it is on its disk; before that, so that"
                                     + " it can be lost there; or when its reads show it, which can be before the"
                                     + " client's acknowledgement.")
@@ -65,7 +64,7 @@ public final class PrimaryBackupProtocol implements Protocol {
             Setting.choice(
                     "failover",
                     "majority",
-                    words(Rules.Failover.values()),
+                    Spelling.all(Rules.Failover.values()),
                     "How a new primary is chosen: by a majority of the nodes, which take the longest log"
                             + " among them; (wrong) by any backup that misses the primary, alone; by a"
                             + " majority of 'watchers'; or not at all."),
@@ -78,7 +77,7 @@ public final class PrimaryBackupProtocol implements Protocol {
             Setting.choice(
                             "promotes",
                             "furthest-log",
-                            words(Rules.Promotes.values()),
+                            Spelling.all(Rules.Promotes.values()),
                             "Whom watchers promote, of the replicas that they hear: the one whose log goes"
                                     + " furthest; the first; one that was in sync when they last heard the old"
                                     + " primary (Kafka's in-sync replicas); or one that has all that was done then"
@@ -117,21 +116,21 @@ public final class PrimaryBackupProtocol implements Protocol {
             Setting.choice(
                             "fencing",
                             "told",
-                            words(Rules.Fencing.values()),
+                            Spelling.all(Rules.Fencing.values()),
                             "What stops a primary whose epoch is over: nothing; the first node that tells it; or"
                                     + " that no majority has answered it for the least 'failover-after', too.")
                     .needing(PRIMARY_CAN_END),
             Setting.choice(
                             "backup-ahead",
                             "resyncs",
-                            words(Rules.BackupAhead.values()),
+                            Spelling.all(Rules.BackupAhead.values()),
                             "What a backup does if its primary restarts without changes that the backup has: it drops"
                                     + " them and copies the primary, as in Redis; or it keeps them and stops"
                                     + " replicating, as in PostgreSQL and MySQL.")
                     .needing(Requirement.SEVERAL_NODES),
             Setting.names(
                             "bugs",
-                            words(Bug.values()),
+                            Spelling.all(Bug.values()),
                             "Rules to break, for scenarios that show why they are needed.")
                     .eachNeeding(Bug.values(), PrimaryBackupProtocol::requirement));
 
@@ -233,9 +232,5 @@ public final class PrimaryBackupProtocol implements Protocol {
         return rules.watchers(context.nodes()).contains(context.self())
                 ? new Watcher(context, rules)
                 : new PrimaryBackupNode(context, rules);
-    }
-
-    private static <E extends Enum<E>> List<String> words(E[] values) {
-        return Arrays.stream(values).map(Spelling::of).toList();
     }
 }

@@ -125,19 +125,19 @@ record Rules(
                 Spelling.constant(Wait.class, settings.choice("replication")),
                 (int) settings.number("acks"),
                 Spelling.constant(Acknowledges.class, settings.choice("backups-acknowledge")),
-                settings.has("replay-after") ? settings.duration("replay-after") : -1,
-                settings.has("degrade-after") ? settings.duration("degrade-after") : 0,
+                settings.duration("replay-after", -1),
+                settings.duration("degrade-after", 0),
                 settings.duration("heartbeat"),
                 Spelling.constant(Failover.class, settings.choice("failover")),
                 suspect.lowNanos(),
                 suspect.highNanos(),
                 Spelling.constant(Fencing.class, settings.choice("fencing")),
-                settings.has("watchers") ? settings.number("watchers") : 0,
+                settings.number("watchers", 0),
                 settings.has("promotes")
                         ? Spelling.constant(Promotes.class, settings.choice("promotes"))
                         : Promotes.FURTHEST_LOG,
                 settings.has("ask-replicas") && settings.flag("ask-replicas"),
-                settings.has("tell-after") ? settings.duration("tell-after") : 0,
+                settings.duration("tell-after", 0),
                 settings.has("count-from-ping") && settings.flag("count-from-ping"),
                 settings.has("max-lag") && settings.choice("failover").equals("watchers")
                         ? settings.duration("max-lag")

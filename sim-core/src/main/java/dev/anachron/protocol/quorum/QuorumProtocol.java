@@ -16,7 +16,6 @@ import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 
-import java.util.Arrays;
 import java.util.List;
 
 /** A store without a leader, with N, R and W. */
@@ -57,7 +56,7 @@ public final class QuorumProtocol implements Protocol {
             Setting.choice(
                     "order",
                     "clock",
-                    words(Rules.Order.values()),
+                    Spelling.all(Rules.Order.values()),
                     "Where a version gets its number from: the coordinator's wall clock (the last"
                             + " write wins); one more than a read quorum has (ABD, several writers);"
                             + " or the coordinator's own count (ABD, a single writer)."),
@@ -70,7 +69,7 @@ public final class QuorumProtocol implements Protocol {
             Setting.choice(
                     "versions",
                     "last-write-wins",
-                    words(Rules.Versions.values()),
+                    Spelling.all(Rules.Versions.values()),
                     "Which of two versions replaces the other: the one with the greater number; the one"
                             + " whose client had seen the other, by a vector clock with an entry for each"
                             + " coordinator; or the same by dotted version vectors. Versions of which"
@@ -100,20 +99,20 @@ public final class QuorumProtocol implements Protocol {
             Setting.choice(
                             "reads-from",
                             "all",
-                            words(Rules.Contact.values()),
+                            Spelling.all(Rules.Contact.values()),
                             "Whom a read asks: all replicas, and the first R answers count; or R of them,"
                                     + " drawn or always the first.")
                     .needing(Requirement.SEVERAL_NODES),
             Setting.choice(
                             "writes-to",
                             "all",
-                            words(Rules.Contact.values()),
+                            Spelling.all(Rules.Contact.values()),
                             "Whom a write is sent to, in the same way.")
                     .needing(Requirement.SEVERAL_NODES),
             Setting.choice(
                             "read-repair",
                             "none",
-                            words(Rules.Repair.values()),
+                            Spelling.all(Rules.Repair.values()),
                             "What a read does about replicas that are behind: nothing; bring them up to date"
                                     + " after the answer; or before it, until a write quorum has it (the"
                                     + " write-back of ABD).")
@@ -121,7 +120,7 @@ public final class QuorumProtocol implements Protocol {
             Setting.choice(
                             "read-rule",
                             "newest",
-                            words(Rules.Answer.values()),
+                            Spelling.all(Rules.Answer.values()),
                             "Which of the answers a read returns: the newest version, or (wrong) the value"
                                     + " that most replicas have, or (wrong) the first that is not nothing.")
                     .needing(Requirement.SEVERAL_NODES),
@@ -155,7 +154,7 @@ public final class QuorumProtocol implements Protocol {
             Setting.choice(
                             "serial-reads",
                             "propose",
-                            words(Rules.SerialReads.values()),
+                            Spelling.all(Rules.SerialReads.values()),
                             "What ends a read at level serial, and a condition that is not met: a majority"
                                     + " agrees on what was found, so that nothing which a minority accepted"
                                     + " before can be finished later; it does so only if replicas differ"
@@ -267,9 +266,5 @@ public final class QuorumProtocol implements Protocol {
                         .containsAll(situation.commands());
         return (plain ? situation.readLevels() : situation.levels())
                 .contains(ConsistencyLevel.STRONG);
-    }
-
-    private static <E extends Enum<E>> List<String> words(E[] values) {
-        return Arrays.stream(values).map(Spelling::of).toList();
     }
 }

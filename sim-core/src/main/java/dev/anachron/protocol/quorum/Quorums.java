@@ -65,7 +65,7 @@ final class Quorums {
 
     private static List<NodeId> stores(Deployment deployment) {
         int all = deployment.nodes().size();
-        return deployment.nodes().subList(0, given(deployment.settings(), "stores", all));
+        return deployment.nodes().subList(0, (int) deployment.settings().number("stores", all));
     }
 
     private Quorums(List<NodeId> ring, Regions regions, Settings settings) {
@@ -73,19 +73,15 @@ final class Quorums {
         this.stores = new LinkedHashSet<>(ring);
         this.regions = regions;
         this.settings = settings;
-        this.perRegion = given(settings, "replicas-per-region", 0);
+        this.perRegion = (int) settings.number("replicas-per-region", 0);
         this.replicas = perRegion > 0
                 ? perRegion * regions.nodes().size()
-                : given(settings, "replicas", ring.size());
+                : (int) settings.number("replicas", ring.size());
     }
 
     /** These quorums without the last nodes that hold data. */
     Quorums without(int nodes) {
         return new Quorums(ring.subList(0, ring.size() - nodes), regions, settings);
-    }
-
-    private static int given(Settings settings, String setting, int otherwise) {
-        return settings.has(setting) ? (int) settings.number(setting) : otherwise;
     }
 
     // How many
@@ -107,12 +103,12 @@ final class Quorums {
 
     /** R, for reads at level {@code strong}. */
     int reads() {
-        return given(settings, "read-quorum", majority(replicas));
+        return (int) settings.number("read-quorum", majority(replicas));
     }
 
     /** W, for writes at level {@code strong}. */
     int writes() {
-        return given(settings, "write-quorum", majority(replicas));
+        return (int) settings.number("write-quorum", majority(replicas));
     }
 
     private static int majority(int of) {

@@ -33,7 +33,7 @@ final class RingChange {
         Settings settings = context.settings();
         this.context = context;
         this.after = new Quorums(context);
-        int joining = settings.has("joining") ? (int) settings.number("joining") : 0;
+        int joining = (int) settings.number("joining", 0);
         this.before = joining == 0 ? after : after.without(joining);
         this.atNanos = settings.duration("joining-at");
         this.stepNanos = settings.choice("ring-change").equals(AT_ONCE)

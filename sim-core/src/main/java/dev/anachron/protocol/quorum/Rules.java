@@ -132,7 +132,7 @@ record Rules(
                 settings.duration("request-timeout"),
                 settings.duration("handoff"),
                 settings.duration("hint-expiry"),
-                settings.has("hint-window") ? settings.duration("hint-window") : 0,
+                settings.duration("hint-window", 0),
                 settings.choice("deletes").equals("tombstone"),
                 settings.duration("tombstone-expiry"),
                 settings.duration("anti-entropy"));

@@ -1,7 +1,5 @@
 package dev.anachron.protocol.raft;
 
-import dev.anachron.spi.Spelling;
-
 /** Rules of the paper that a scenario may switch off, to show what they are for. */
 public enum Bug {
     COMMIT_OLD_TERM(
@@ -110,10 +108,5 @@ public enum Bug {
     /** Reports of this mistake in real products; empty if none is known. */
     public String seen() {
         return seen;
-    }
-
-    /** As scenarios write it. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

@@ -14,8 +14,8 @@ import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +113,7 @@ public final class RaftProtocol implements Protocol {
             Setting.choice(
                     "reads",
                     "read-index",
-                    ReadMode.words(),
+                    Spelling.all(ReadMode.values()),
                     "How a leader answers a strong read: from its own state without a check; after a round of "
                             + "heartbeats that a majority acknowledged; under a lease; or through the log."),
             Setting.choice(
@@ -172,7 +172,7 @@ public final class RaftProtocol implements Protocol {
                             + " and others, Spanner, 2012, section 4.1.2)."),
             Setting.names(
                             "bugs",
-                            Arrays.stream(Bug.values()).map(Bug::text).toList(),
+                            Spelling.all(Bug.values()),
                             "Rules of the paper to break, for scenarios that show why they are needed.")
                     .eachNeeding(Bug.values(), RaftProtocol::requirement));
 
@@ -278,9 +278,9 @@ public final class RaftProtocol implements Protocol {
     @Override
     public List<Objection> objections(Deployment deployment, Demand demand) {
         Settings settings = deployment.settings();
-        long learners = settings.has("learners") ? settings.number("learners") : 0;
-        long witnesses = settings.has("witnesses") ? settings.number("witnesses") : 0;
-        long arbiters = settings.has("arbiters") ? settings.number("arbiters") : 0;
+        long learners = settings.number("learners", 0);
+        long witnesses = settings.number("witnesses", 0);
+        long arbiters = settings.number("arbiters", 0);
         int nodes = deployment.nodes().size();
         if (demand instanceof Demand.Run && arbiters > 0 && 2 * arbiters >= nodes - learners) {
             return List.of(new Objection(

@@ -80,35 +80,30 @@ record RaftSettings(
                 settings.has("separate-heartbeats") && settings.flag("separate-heartbeats"),
                 settings.flag("pre-vote"),
                 settings.flag("check-quorum"),
-                settings.has("step-down-after") ? settings.duration("step-down-after") : 0,
+                settings.duration("step-down-after", 0),
                 settings.has("tell-commit") && settings.flag("tell-commit"),
                 settings.number("snapshot-every"),
                 settings.number("members"),
-                number(settings, "learners"),
-                number(settings, "witnesses"),
-                number(settings, "arbiters"),
+                settings.number("learners", 0),
+                settings.number("witnesses", 0),
+                settings.number("arbiters", 0),
                 settings.has("membership-change")
                         && settings.choice("membership-change").equals("joint"),
-                number(settings, "preferred"),
-                number(settings, "leaseholder"),
+                settings.number("preferred", 0),
+                settings.number("leaseholder", 0),
                 (int) Math.max(1, settings.number("entries-per-message")),
                 settings.flag("pipelining"),
-                ReadMode.of(settings.choice("reads")),
+                Spelling.constant(ReadMode.class, settings.choice("reads")),
                 settings.choice("lease-clock").equals("wall"),
-                settings.has("lease") ? settings.duration("lease") : 0,
+                settings.duration("lease", 0),
                 settings.share("clock-drift-bound"),
                 settings.duration("read-batch"),
                 settings.choice("lease-check").equals("on-arrival"),
                 settings.duration("max-staleness"),
-                settings.has("closed-lag") ? settings.duration("closed-lag") : 0,
+                settings.duration("closed-lag", 0),
                 settings.duration("session-wait"),
                 settings.flag("commit-wait"),
                 Spelling.constants(Bug.class, settings.names("bugs")));
-    }
-
-    /** A setting that older set-ups lack; then it is 0. */
-    private static long number(Settings settings, String name) {
-        return settings.has(name) ? settings.number(name) : 0;
     }
 
     /** The first configuration. */

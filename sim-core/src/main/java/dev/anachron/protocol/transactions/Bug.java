@@ -1,7 +1,5 @@
 package dev.anachron.protocol.transactions;
 
-import dev.anachron.spi.Spelling;
-
 /** The mistakes that a scenario can switch on. */
 public enum Bug {
     NO_FIRST_COMMITTER_WINS(
@@ -28,10 +26,5 @@ public enum Bug {
     /** The mistake, in one sentence. */
     public String mistake() {
         return mistake;
-    }
-
-    /** As scenarios write it. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

@@ -32,8 +32,7 @@ final class DeadlockDetector {
     }
 
     DeadlockDetector(Settings settings) {
-        this.timeoutNanos =
-                settings.has("deadlock-timeout") ? settings.duration("deadlock-timeout") : 0;
+        this.timeoutNanos = settings.duration("deadlock-timeout", 0);
         this.abortsSmallest = settings.choice("deadlock-victim").equals("smallest");
     }
 

@@ -63,7 +63,7 @@ final class Rules {
     }
 
     private boolean has(Bug bug) {
-        return bugs.contains(bug.text());
+        return bugs.contains(Spelling.of(bug));
     }
 
     /** Whether a transaction reads the state that was committed at one moment. */

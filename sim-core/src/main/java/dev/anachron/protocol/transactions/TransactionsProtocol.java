@@ -18,7 +18,6 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,7 @@ public final class TransactionsProtocol implements Protocol {
             Setting.choice(
                     "isolation",
                     Spelling.of(Isolation.SERIALIZABLE),
-                    Arrays.stream(Isolation.values()).map(Spelling::of).toList(),
+                    Spelling.all(Isolation.values()),
                     "What transactions may notice of each other."),
             Setting.choice(
                             "serializable-by",
@@ -121,7 +120,7 @@ public final class TransactionsProtocol implements Protocol {
                     "The number that each object holds before it is written; without it nothing."),
             Setting.names(
                             "bugs",
-                            Arrays.stream(Bug.values()).map(Bug::text).toList(),
+                            Spelling.all(Bug.values()),
                             "Rules to break, for scenarios that show why they are needed.")
                     .eachNeeding(Bug.values(), TransactionsProtocol::requirement));
 

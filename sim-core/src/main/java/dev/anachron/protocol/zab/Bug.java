@@ -1,7 +1,5 @@
 package dev.anachron.protocol.zab;
 
-import dev.anachron.spi.Spelling;
-
 /** The mistakes that a scenario can switch on. Each is beside its rule in {@link Rules}. */
 public enum Bug {
     DIFF_WITHOUT_TRUNC(
@@ -32,10 +30,5 @@ public enum Bug {
     /** The mistake, in one sentence. */
     public String mistake() {
         return mistake;
-    }
-
-    /** Its name in scenarios. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

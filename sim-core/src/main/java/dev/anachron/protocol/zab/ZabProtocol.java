@@ -14,9 +14,9 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.SessionMessage;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.spi.Spelling;
 import dev.anachron.spi.Timer;
 
-import java.util.Arrays;
 import java.util.List;
 
 /** ZAB, with its settings in scenarios. */
@@ -61,7 +61,7 @@ public final class ZabProtocol implements Protocol {
                     .needing(Requirement.SEVERAL_NODES.or(Requirement.above(SESSION_TIMEOUT, 0))),
             Setting.names(
                     "bugs",
-                    Arrays.stream(Bug.values()).map(Bug::text).toList(),
+                    Spelling.all(Bug.values()),
                     "Rules to break, for scenarios that show why they are needed."));
 
     @Override

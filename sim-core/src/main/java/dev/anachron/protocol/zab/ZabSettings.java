@@ -32,21 +32,17 @@ record ZabSettings(
                 settings.duration("heartbeat"),
                 settings.duration("sync-limit"),
                 settings.has("connections") && settings.flag("connections"),
-                tickNanos(settings),
+                settings.duration("tick", 0),
                 settings.duration("finalize-wait"),
-                settings.has("epoch-size") ? settings.number("epoch-size") : Long.MAX_VALUE,
+                settings.number("epoch-size", Long.MAX_VALUE),
                 settings.has(ZabProtocol.SESSION_TIMEOUT) ? negotiated(settings) : 0,
                 Spelling.constants(Bug.class, settings.names("bugs")));
-    }
-
-    private static long tickNanos(Settings settings) {
-        return settings.has("tick") ? settings.duration("tick") : 0;
     }
 
     /** Programmer's guide, ZooKeeper sessions: a server grants between 2 and 20 ticks. */
     private static long negotiated(Settings settings) {
         long asked = settings.duration(ZabProtocol.SESSION_TIMEOUT);
-        long tick = tickNanos(settings);
+        long tick = settings.duration("tick", 0);
         if (tick == 0) {
             return asked;
         }

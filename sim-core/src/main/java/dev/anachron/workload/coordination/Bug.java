@@ -1,7 +1,5 @@
 package dev.anachron.workload.coordination;
 
-import dev.anachron.spi.Spelling;
-
 /** The known mistakes of clients that coordinate themselves, which a scenario can switch on. */
 public enum Bug {
     WATCH_FIRST(
@@ -22,10 +20,5 @@ public enum Bug {
     /** The mistake, in one sentence. */
     public String mistake() {
         return mistake;
-    }
-
-    /** Its name in scenarios. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

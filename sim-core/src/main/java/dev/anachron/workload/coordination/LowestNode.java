@@ -17,7 +17,6 @@ import dev.anachron.workload.Recipe;
 import dev.anachron.workload.RecipeContext;
 import dev.anachron.workload.WorkloadKind;
 
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +30,7 @@ import java.util.Set;
 public final class LowestNode implements Recipe {
     private static final Setting BUGS = Setting.names(
             "bugs",
-            Arrays.stream(Bug.values()).map(Bug::text).toList(),
+            Spelling.all(Bug.values()),
             "Rules to break, for scenarios that show why they are needed.");
 
     public static final WorkloadKind ELECTION = new WorkloadKind(
@@ -79,8 +78,8 @@ public final class LowestNode implements Recipe {
     private LowestNode(String parent, Settings settings) {
         this.parent = parent;
         this.bugs = Spelling.constants(Bug.class, settings.names("bugs"));
-        this.workNanos = settings.has("work") ? settings.duration("work") : 0;
-        this.restNanos = settings.has("rest") ? settings.duration("rest") : 0;
+        this.workNanos = settings.duration("work", 0);
+        this.restNanos = settings.duration("rest", 0);
     }
 
     @Override

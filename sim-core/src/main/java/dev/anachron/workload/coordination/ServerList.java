@@ -35,7 +35,9 @@ public final class ServerList implements Recipe {
                     Setting.duration("patience", "200ms", "How long it waits for an answer."),
                     Setting.names(
                             "bugs",
-                            List.of(WatchBug.WATCH_ONCE.text(), WatchBug.READ_THEN_WATCH.text()),
+                            List.of(
+                                    Spelling.of(WatchBug.WATCH_ONCE),
+                                    Spelling.of(WatchBug.READ_THEN_WATCH)),
                             "Rules to break, for scenarios that show why they are needed.")),
             false,
             (settings, client) -> new ServerList(settings));

@@ -1,7 +1,5 @@
 package dev.anachron.workload.coordination;
 
-import dev.anachron.spi.Spelling;
-
 /** The known mistakes of clients that keep a copy of what they watch, which a scenario can switch on. */
 public enum WatchBug {
     WATCH_ONCE(
@@ -20,10 +18,5 @@ public enum WatchBug {
     /** The mistake, in one sentence. */
     public String mistake() {
         return mistake;
-    }
-
-    /** Its name in scenarios. */
-    public String text() {
-        return Spelling.of(this);
     }
 }

@@ -13,7 +13,6 @@ import dev.anachron.workload.Recipe;
 import dev.anachron.workload.RecipeContext;
 import dev.anachron.workload.WorkloadKind;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
@@ -32,7 +31,7 @@ public final class WatchedValue implements Recipe {
                     Setting.duration("every", "100ms", "How often it looks at its copy."),
                     Setting.names(
                             "bugs",
-                            Arrays.stream(WatchBug.values()).map(WatchBug::text).toList(),
+                            Spelling.all(WatchBug.values()),
                             "Rules to break, for scenarios that show why they are needed.")),
             false,
             (settings, client) -> new WatchedValue(settings));

@@ -61,7 +61,7 @@ public final class ListAppendWorkload extends TransactionWorkload {
             Settings settings, int client, BiFunction<String, Long, Statement> change) {
         this.change = change;
         String limit = ActiveKeys.WRITES_PER_KEY.name();
-        this.writesPerKey = settings.has(limit) ? settings.number(limit) : 0;
+        this.writesPerKey = settings.number(limit, 0);
         this.keys = Math.max(1, settings.number("keys"));
         this.most = Math.max(1, settings.number("statements"));
         this.reads = settings.share("reads");

@@ -21,6 +21,7 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
 import dev.anachron.protocol.multiprimary.MultiPrimaryProtocol;
 import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Spelling;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.Setups;
 import java.util.List;
@@ -143,7 +144,7 @@ class GossipSafetyTest {
     void everyNaiveMergeIsCaught(Bug bug) {
         SortedSet<String> wrong = new TreeSet<>();
         for (long seed = 1; seed <= 10; seed++) {
-            wrong.addAll(wrong(gossip("push", List.of(bug.text())), seed));
+            wrong.addAll(wrong(gossip("push", List.of(Spelling.of(bug))), seed));
         }
         assertThat(wrong).contains(CAUGHT.get(bug));
     }

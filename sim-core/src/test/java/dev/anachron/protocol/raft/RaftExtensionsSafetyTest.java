@@ -18,6 +18,7 @@ import dev.anachron.fault.membership.Transfer;
 import dev.anachron.protocol.raft.LogEntry.Configuration;
 import dev.anachron.protocol.raft.RaftMessage.TimeoutNow;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.Spelling;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.Setups;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -48,7 +49,7 @@ class RaftExtensionsSafetyTest {
         return setups.set("pre-vote", true)
                 .set("check-quorum", true)
                 .set("snapshot-every", 4L)
-                .set("bugs", List.of(bugs).stream().map(Bug::text).toList());
+                .set("bugs", Spelling.all(bugs));
     }
 
     private static Run mixed(long seed, Bug... bugs) {
@@ -166,7 +167,7 @@ class RaftExtensionsSafetyTest {
                         Bug.SNAPSHOT_WITHOUT_MEMBERS,
                         s -> churn(s, Bug.SNAPSHOT_WITHOUT_MEMBERS)))) {
             assertThat(firstSeedThatCatches(c.runs()))
-                    .as(c.bug().text())
+                    .as(Spelling.of(c.bug()))
                     .isLessThanOrEqualTo(SEEDS_TO_CATCH_A_BUG);
         }
     }

@@ -12,6 +12,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.fault.partition.Partition;
+import dev.anachron.spi.Spelling;
 import dev.anachron.testing.RandomFaults;
 import dev.anachron.testing.Setups;
 import java.util.ArrayList;
@@ -154,8 +155,8 @@ class RaftSafetyTest {
                 Bug.ACCEPT_STALE_TERM,
                 Bug.READ_BEFORE_OWN_COMMIT,
                 Bug.NO_SESSIONS)) {
-            assertThat(firstSeedThatCatches(seed -> crashes(seed, List.of(bug.text()))))
-                    .as(bug.text())
+            assertThat(firstSeedThatCatches(seed -> crashes(seed, List.of(Spelling.of(bug)))))
+                    .as(Spelling.of(bug))
                     .isLessThanOrEqualTo(SEEDS_TO_CATCH_A_BUG);
         }
     }
