@@ -1,6 +1,5 @@
 package dev.anachron.histories;
 
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -140,9 +139,5 @@ public enum Function {
 
     static String listed(List<Function> functions) {
         return String.join(", ", functions.stream().map(Function::text).toList());
-    }
-
-    static List<Function> all() {
-        return Arrays.asList(values());
     }
 }

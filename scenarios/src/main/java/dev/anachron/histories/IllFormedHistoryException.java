@@ -17,6 +17,11 @@ public final class IllFormedHistoryException extends Exception {
         this.problems = List.copyOf(problems);
     }
 
+    /** For a single problem that has no line. */
+    public IllFormedHistoryException(String file, String text) {
+        this(List.of(new Problem(file, 0, 0, text)));
+    }
+
     /** The problems; never empty. */
     public List<Problem> problems() {
         return problems;

@@ -22,7 +22,7 @@ public enum ObjectType {
     UNORDERED_QUEUE("unordered-queue", ENQUEUE, DEQUEUE, DRAIN),
     UNIQUE_IDS("unique-ids", GENERATE),
     /** Recognised by the operations. Each object may have another type. */
-    AUTO("auto", Function.all().toArray(Function[]::new));
+    AUTO("auto", Function.values());
 
     private final String text;
 

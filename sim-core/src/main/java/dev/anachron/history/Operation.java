@@ -94,6 +94,22 @@ public record Operation(
                 servedBy);
     }
 
+    /** This operation with another index. */
+    public Operation numbered(int newId) {
+        return new Operation(
+                newId,
+                client,
+                process,
+                command,
+                invokedNanos,
+                returnedNanos,
+                outcome,
+                value,
+                version,
+                position,
+                servedBy);
+    }
+
     /** This operation at another time. */
     public Operation at(long newInvokedNanos, long newReturnedNanos) {
         return new Operation(

@@ -27,6 +27,11 @@ public sealed interface Edn {
         return text();
     }
 
+    /** An error at the place of this value. */
+    default MalformedException wrong(String what) {
+        return new MalformedException(line(), column(), what);
+    }
+
     /** {@code nil}. */
     record Nil(int line, int column) implements Edn {
         @Override
@@ -139,8 +144,7 @@ public sealed interface Edn {
     }
 
     static MalformedException expected(Edn found, String what) {
-        return new MalformedException(
-                found.line(), found.column(), "found " + shortened(found) + "; expected " + what);
+        return found.wrong("found " + shortened(found) + "; expected " + what);
     }
 
     /** The value in EDN's notation, shortened if it is long. */

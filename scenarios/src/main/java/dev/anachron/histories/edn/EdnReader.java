@@ -58,6 +58,29 @@ public final class EdnReader {
         this.json = json;
     }
 
+    /** The first values of a text that begins at this line and column. */
+    public static List<Edn> first(int most, String text, int line, int column)
+            throws MalformedException {
+        try {
+            return new EdnReader(Characters.of(text, line, column), false).next(most);
+        } catch (IOException e) {
+            throw new AssertionError("a text in memory cannot be read", e);
+        }
+    }
+
+    /** The next values; fewer at the end. */
+    public List<Edn> next(int most) throws IOException, MalformedException {
+        List<Edn> values = new ArrayList<>(most);
+        while (values.size() < most) {
+            Edn value = next();
+            if (value == null) {
+                break;
+            }
+            values.add(value);
+        }
+        return values;
+    }
+
     /** The next value; null at the end. */
     public @Nullable Edn next() throws IOException, MalformedException {
         Edn next = DISCARDED;
@@ -176,11 +199,8 @@ public final class EdnReader {
         List<Edn> items = items('}', depth, line, column);
         if (items.size() % 2 != 0) {
             Edn last = items.get(items.size() - 1);
-            throw new MalformedException(
-                    last.line(),
-                    last.column(),
-                    Edn.shortened(last) + " has no value; expected one"
-                            + (last instanceof Edn.Num ? "." + NO_COMMA : ""));
+            throw last.wrong(Edn.shortened(last) + " has no value; expected one"
+                    + (last instanceof Edn.Num ? "." + NO_COMMA : ""));
         }
         boolean few = items.size() <= 20;
         Set<String> keys = few ? Set.of() : new HashSet<>();
@@ -191,9 +211,7 @@ public final class EdnReader {
                 items.set(i, key);
             }
             if (few ? isRepeated(items, i) : !keys.add(key.text())) {
-                throw new MalformedException(
-                        key.line(),
-                        key.column(),
+                throw key.wrong(
                         Edn.shortened(key) + " for a second time in one map; expected it once");
             }
         }
@@ -213,10 +231,7 @@ public final class EdnReader {
 
     private Edn dispatched(int depth, int line, int column) throws IOException, MalformedException {
         in.read();
-        return afterHash(depth, line, column);
-    }
 
-    private Edn afterHash(int depth, int line, int column) throws IOException, MalformedException {
         if (isSpace(in.peek())) {
             throw new MalformedException(
                     line, column, "# begins no comment in EDN; expected ; for a comment");

@@ -39,7 +39,7 @@ public final class Completion implements Events {
     public void take(Event event) {
         if (!order.processes() && event.process() != null) {
             next.take(event); // the nemesis
-        } else if (!Pairing.TYPES.contains(event.typeKeyword())) {
+        } else if (!event.hasKnownType()) {
             next.take(order.processes() ? event : of(newProcess(event), event)); // refused there
         } else if (!order.realTime()) {
             Event result = order.processes() ? event : of(newProcess(event), event);

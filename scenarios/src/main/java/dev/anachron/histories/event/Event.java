@@ -2,6 +2,7 @@ package dev.anachron.histories.event;
 
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.edn.EdnReader;
+import dev.anachron.history.Outcome;
 import dev.anachron.text.MalformedException;
 import dev.anachron.text.Nearest;
 import java.util.List;
@@ -27,6 +28,7 @@ public record Event(
         @Nullable String error,
         Edn.@Nullable Fields fields,
         Edn place) {
+    private static final List<String> TYPES = List.of(":invoke", ":ok", ":fail", ":info");
     private static final List<String> NEEDED = List.of(":process", ":type", ":f", ":value");
 
     private static final Map<String, String> OTHER_WORDS = Map.of(
@@ -46,10 +48,7 @@ public record Event(
         for (int i = 0; i < map.entries().size(); i += 2) {
             Edn key = map.entries().get(i);
             if (!(key instanceof Edn.Word word) || !word.isKeyword()) {
-                throw new MalformedException(
-                        key.line(),
-                        key.column(),
-                        "the field " + Edn.shortened(key) + notKeyword(key));
+                throw key.wrong("the field " + Edn.shortened(key) + notKeyword(key));
             }
         }
         Edn error = map.get(":error");
@@ -113,17 +112,14 @@ public record Event(
     /** What is wrong with the name of its process; null for nothing. */
     public @Nullable MalformedException withoutProcess() {
         if (process == null) {
-            return new MalformedException(place.line(), place.column(), lacks(":process"));
+            return place.wrong(lacks(":process"));
         }
         return process instanceof Edn.Num
                         || process instanceof Edn.Word
                         || process instanceof Edn.Str
                 ? null
-                : new MalformedException(
-                        process.line(),
-                        process.column(),
-                        "process " + Edn.shortened(process)
-                                + "; expected the number or the name of one");
+                : process.wrong("process " + Edn.shortened(process)
+                        + "; expected the number or the name of one");
     }
 
     /** The message about a missing field that every operation needs. */
@@ -160,6 +156,27 @@ public record Event(
         return switch (type.text()) {
             case ":invoke", ":ok", ":fail", ":info" -> type.text();
             default -> ":" + type.name().strip().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    public boolean hasKnownType() {
+        return TYPES.contains(typeKeyword());
+    }
+
+    /** The error of an event without a known type. */
+    public MalformedException wrongType() {
+        return type == null
+                ? place.wrong(lacks(":type"))
+                : type.wrong(
+                        "unknown :type " + type.text() + Nearest.expectation(typeKeyword(), TYPES));
+    }
+
+    /** The outcome of the operation that this event ends. */
+    public Outcome outcome() {
+        return switch (typeKeyword()) {
+            case ":ok" -> Outcome.OK;
+            case ":fail" -> Outcome.FAIL;
+            default -> Outcome.INFO;
         };
     }
 }

@@ -50,6 +50,12 @@ public final class Findings {
         return List.copyOf(notes);
     }
 
+    /** Forgets everything, for a second reading of the file. */
+    public void clear() {
+        found.clear();
+        notes.clear();
+    }
+
     /** Whether the limit is reached. */
     public boolean full() {
         return found.size() == AT_MOST;

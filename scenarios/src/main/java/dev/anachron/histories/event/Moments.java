@@ -1,6 +1,8 @@
 package dev.anachron.histories.event;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.histories.KnownOrder;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,9 @@ public final class Moments {
     /** The greatest step back in time. With more, the times would not show how old a read was. */
     public static final long TOLERATED_NANOS = SimTime.millis(10);
 
+    private final Times units;
+    private final TimeOrder order;
+    private final Nemesis nemesis = new Nemesis();
     private long[] times = new long[1 << 10];
     private int events;
 
@@ -24,8 +29,15 @@ public final class Moments {
 
     private @Nullable String remark;
 
-    /** Adds an event and returns its number. */
-    public int take(Event event, long nanos) {
+    public Moments(Times units, KnownOrder known, Findings findings) {
+        this.units = units;
+        this.order = new TimeOrder(known, findings);
+    }
+
+    /** Adds the event of a client and returns its number. */
+    public int take(Event event) {
+        long nanos = units.nanos(event);
+        order.take(event, nanos);
         if (events == times.length) {
             times = Arrays.copyOf(times, 2 * events);
         }
@@ -34,12 +46,19 @@ public final class Moments {
         return events++;
     }
 
-    public int size() {
-        return events;
+    public void takeOfNemesis(Event event, long nanos) {
+        nemesis.take(event, nanos, events);
+    }
+
+    /** The recorded faults, once the times are settled. */
+    public List<FaultReport> faults() {
+        return nemesis.faults(this);
     }
 
     /** Decides the times, once, after the last event. */
     public void settle() {
+        units.end();
+        order.end();
         times = moments();
     }
 

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * outcome of the earlier operation stays unknown.
  */
 public final class Pairing implements Events {
-    public static final List<String> TYPES = List.of(":invoke", ":ok", ":fail", ":info");
-
     private final Findings findings;
     private final List<Recorded> operations = new ArrayList<>();
     private final Processes processes = new Processes();
@@ -41,17 +38,15 @@ public final class Pairing implements Events {
     private boolean missed;
 
     private final Set<String> namedOnce = new HashSet<>();
-    private final Moments moments = new Moments();
-    private final Nemesis nemesis = new Nemesis();
+    private final Moments moments;
     private long lastFaultNanos = Circumstances.UNKNOWN.lastFaultNanos();
     private boolean leaderless;
 
     private final Times times;
-    private final TimeOrder timeOrder;
 
     public Pairing(@Nullable TimeUnit unit, KnownOrder order, Findings findings) {
-        this.timeOrder = new TimeOrder(order, findings);
         this.times = new Times(unit, findings);
+        this.moments = new Moments(times, order, findings);
         this.findings = findings;
     }
 
@@ -59,15 +54,13 @@ public final class Pairing implements Events {
      * The operations in the order of their beginnings. Those without an end may have taken effect.
      */
     public List<Recorded> operations() {
-        times.end();
-        timeOrder.end();
         moments.settle(operations);
         return operations;
     }
 
     /** The recorded faults, after {@link #operations}. */
     public List<FaultReport> faults() {
-        return nemesis.faults(moments);
+        return moments.faults();
     }
 
     /** The properties of the whole run, as far as the history has them. */
@@ -95,41 +88,34 @@ public final class Pairing implements Events {
             findings.add(problem);
         }
         Edn name = event.process();
-        Edn type = present(event.type(), "type", event);
-        if (name == null || problem != null || type == null) {
+        if (event.type() == null) {
+            findings.add(event.wrongType());
+        }
+        if (name == null || problem != null || event.type() == null) {
             missed = true;
             return;
         }
-        String said = ":" + type.name().strip().toLowerCase(Locale.ROOT);
+        String said = event.typeKeyword();
         Client process = processes.client(name, said);
         if (process == null) {
             long nanos = times.nanos(event);
-            nemesis.take(event, nanos, moments.size());
+            moments.takeOfNemesis(event, nanos);
             if (nanos != Recorded.UNKNOWN) {
                 lastFaultNanos = Math.max(lastFaultNanos, nanos);
             }
             return; // the nemesis, or another process that is not a client
         }
-        if (!TYPES.contains(said)) {
-            findings.add(type, "unknown :type " + type.text() + Nearest.expectation(said, TYPES));
+        if (!event.hasKnownType()) {
+            findings.add(event.wrongType());
             missed = true;
             return;
         }
-        long nanos = times.nanos(event);
-        timeOrder.take(event, nanos);
-        int place = moments.take(event, nanos);
+        int place = moments.take(event);
         if (said.equals(":invoke")) {
             invoked(process, event, place);
         } else {
-            completed(process, said, event, place);
+            completed(process, event, place);
         }
-    }
-
-    private @Nullable Edn present(@Nullable Edn field, String name, Event event) {
-        if (field == null) {
-            findings.add(event.place(), event.lacks(":" + name));
-        }
-        return field;
     }
 
     private void invoked(Client process, Event event, int place) {
@@ -162,7 +148,7 @@ public final class Pairing implements Events {
         open.put(process, operation);
     }
 
-    private void completed(Client process, String type, Event event, int place) {
+    private void completed(Client process, Event event, int place) {
         Recorded operation = open.remove(process);
         if (operation == null && (missed || strange.remove(process))) {
             return;
@@ -170,8 +156,7 @@ public final class Pairing implements Events {
         if (operation == null) {
             findings.add(
                     event.place(),
-                    "process " + process.name() + " ends with " + type
-                            + " what it did not begin; expected its :invoke before"
+                    process.endsNothing(event)
                             + (seen.contains(process)
                                     ? ""
                                     : ". Was the beginning cut off? Take the whole file"));
@@ -181,10 +166,10 @@ public final class Pairing implements Events {
         if (function != null && function != operation.function) {
             findings.add(
                     event.place(),
-                    "process " + process.name() + " ends a :" + function.text() + ", but began a :"
-                            + operation.function.text() + " in line " + operation.place.line());
+                    process.endsAnother(
+                            function.text(), operation.function.text(), operation.place.line()));
         }
-        operation.outcome = outcome(type);
+        operation.outcome = event.outcome();
         operation.returnedNanos = place;
         operation.result = event.value();
         operation.error = event.error();
@@ -203,17 +188,10 @@ public final class Pairing implements Events {
         operation.node = event.node() == null ? operation.node : event.node();
     }
 
-    private static Outcome outcome(String type) {
-        return switch (type) {
-            case ":ok" -> Outcome.OK;
-            case ":fail" -> Outcome.FAIL;
-            default -> Outcome.INFO;
-        };
-    }
-
     private @Nullable Function function(Event event) {
-        Edn name = present(event.function(), "f", event);
+        Edn name = event.function();
         if (name == null) {
+            findings.add(event.place(), event.lacks(":f"));
             return null;
         }
         Function function = Function.of(name.name());

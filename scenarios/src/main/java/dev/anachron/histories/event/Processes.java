@@ -29,6 +29,24 @@ public final class Processes {
         public String text() {
             return number < OWN ? "p" + name : name;
         }
+
+        /** The message about an end without an open operation. */
+        public String endsNothing(Event end) {
+            return "process " + name + " ends with " + end.typeKeyword()
+                    + " what it did not begin; expected its :invoke before";
+        }
+
+        /** The message about an end whose function is not the one that began in this line. */
+        public String endsAnother(String ended, String begun, int line) {
+            return "process " + name + " ends a :" + ended + ", but began a :" + begun + " in line "
+                    + line;
+        }
+    }
+
+    /** Whether an event belongs to a client, as one without a process does. */
+    public boolean isOfClient(Event event) {
+        Edn process = event.process();
+        return process == null || client(process, event.typeKeyword()) != null;
     }
 
     /** The client of an event; null if the process is not a client. */

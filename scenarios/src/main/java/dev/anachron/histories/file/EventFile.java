@@ -8,6 +8,8 @@ import dev.anachron.histories.event.Findings;
 import dev.anachron.histories.event.Moments;
 import dev.anachron.histories.event.Processes;
 import dev.anachron.histories.event.Recorded;
+import dev.anachron.histories.format.EdnHistory;
+import dev.anachron.histories.format.LogHistory;
 import dev.anachron.histories.format.Recognition;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
@@ -17,6 +19,8 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Reads the events of a file in their order, with what they omit. As in Jepsen, the order is that of {@code :index}
@@ -25,33 +29,46 @@ import java.util.List;
 final class EventFile {
     private final Rereadable file;
     private final Recognition.Layout layout;
-    private final Survey survey;
+    private final Survey survey = new Survey();
 
     private boolean indexed = true;
     private boolean ascending = true;
+    private boolean readTwice;
 
     EventFile(Rereadable file, Recognition.Layout layout) throws IOException, MalformedException {
         this.file = file;
         this.layout = layout;
-        this.survey = Survey.of(file, layout);
+        read(survey, new Findings(file.name())); // the reader that follows reports the problems
     }
 
     KnownOrder order() {
         return survey.order();
     }
 
-    /** Reads the events in the order of the file, and keeps none. */
-    void readInto(Events events, Findings findings) throws IOException, MalformedException {
+    /**
+     * Returns a reader that has taken all events. They are kept in memory only if they must be sorted.
+     *
+     * @param worthSorting asks the first reader, which got the order of the file
+     */
+    <E extends Events> E readInto(Supplier<E> readers, Predicate<E> worthSorting, Findings findings)
+            throws IOException, MalformedException {
+        E events = readers.get();
         read(new Indexes(survey.completing(events, findings)), findings);
+        readTwice = indexed && !ascending && worthSorting.test(events);
+        if (readTwice) {
+            findings.clear();
+            events = readers.get();
+            sortInto(events, findings);
+        }
+        return events;
     }
 
-    /** Whether the events that were read may belong into another order. */
-    boolean otherOrder() {
-        return indexed && !ascending;
+    boolean wasReadTwice() {
+        return readTwice;
     }
 
     /** Reads the file a second time, since only now its order is known to be another one. */
-    void sortInto(Events events, Findings findings) throws IOException, MalformedException {
+    private void sortInto(Events events, Findings findings) throws IOException, MalformedException {
         List<Event> inFile = new ArrayList<>();
         Processes processes = new Processes();
         read(inFile::add, findings);
@@ -60,7 +77,7 @@ final class EventFile {
         long latest = Recorded.UNKNOWN;
         for (Event event : sorted) {
             Edn index = event.more(":index");
-            if (index == null || !ofClient(event, processes)) {
+            if (index == null || !processes.isOfClient(event)) {
                 continue;
             }
             if (event.number(":index") == latest) {
@@ -98,14 +115,20 @@ final class EventFile {
                         + ", so the order of the file counts. If these are several histories, check each alone.");
     }
 
-    private static boolean ofClient(Event event, Processes processes) {
-        Edn process = event.process();
-        return process == null || processes.client(process, event.typeKeyword()) != null;
-    }
-
     private void read(Events events, Findings findings) throws IOException, MalformedException {
         try (InputStream in = Unpacked.of(file)) {
-            HistoryFile.readInto(events, layout, new Characters(in), findings);
+            Characters text = new Characters(in);
+            try {
+                switch (layout) {
+                    case EDN -> new EdnHistory(text, false, findings).readInto(events);
+                    case JSON -> new EdnHistory(text, true, findings).readInto(events);
+                    case LINES -> new LogHistory(text, false, findings).readInto(events);
+                    case LOG -> new LogHistory(text, true, findings).readInto(events);
+                    case OPERATIONS, PLUME -> throw new AssertionError("read before");
+                }
+            } catch (MalformedException e) {
+                findings.add(e); // the rest cannot be read
+            }
         }
     }
 
@@ -121,7 +144,7 @@ final class EventFile {
 
         @Override
         public void take(Event event) {
-            if (ofClient(event, processes)) {
+            if (processes.isOfClient(event)) {
                 long index = event.number(":index");
                 indexed &= index >= 0;
                 ascending &= index > latest;

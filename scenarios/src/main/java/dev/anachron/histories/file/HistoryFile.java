@@ -12,14 +12,11 @@ import dev.anachron.histories.TimeUnit;
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.edn.EdnReader;
 import dev.anachron.histories.edn.Values;
-import dev.anachron.histories.event.Events;
 import dev.anachron.histories.event.Findings;
 import dev.anachron.histories.event.Pairing;
 import dev.anachron.histories.event.Recorded;
 import dev.anachron.histories.event.Times;
-import dev.anachron.histories.format.EdnHistory;
 import dev.anachron.histories.format.JsonHistory;
-import dev.anachron.histories.format.LogHistory;
 import dev.anachron.histories.format.Recognition;
 import dev.anachron.histories.operation.Beginning;
 import dev.anachron.histories.operation.Translation;
@@ -36,7 +33,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.zip.ZipException;
@@ -45,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads a file as a history. It recognises the format, and reports errors with their places. */
 public final class HistoryFile {
     private final Rereadable file;
-    private Findings findings;
+    private final Findings findings;
     private final As as;
 
     /**
@@ -129,13 +125,8 @@ public final class HistoryFile {
                             + " judged; expected --level with one of them, or none");
         }
         EventFile events = new EventFile(file, recognised.layout());
-        Pairing pairing = new Pairing(as.timeUnit(), events.order(), findings);
-        events.readInto(pairing, findings);
-        if (events.otherOrder()) {
-            findings = new Findings(file.name());
-            pairing = new Pairing(as.timeUnit(), events.order(), findings);
-            events.sortInto(pairing, findings);
-        }
+        Pairing pairing = events.readInto(
+                () -> new Pairing(as.timeUnit(), events.order(), findings), any -> true, findings);
         findings.throwIfAny();
         List<Recorded> recorded = pairing.operations();
         Translation translation = new Translation(recorded, as.type(), initial(as), findings);
@@ -151,23 +142,6 @@ public final class HistoryFile {
                 events.order(),
                 pairing.faults());
         return translation.addsByWriting() ? read.inOrder() : read;
-    }
-
-    /** Reads the events of a layout that consists of events. */
-    static void readInto(
-            Events events, Recognition.Layout layout, Characters characters, Findings findings)
-            throws IOException {
-        try {
-            switch (layout) {
-                case EDN -> new EdnHistory(characters, false, findings).readInto(events);
-                case JSON -> new EdnHistory(characters, true, findings).readInto(events);
-                case LINES -> new LogHistory(characters, false, findings).readInto(events);
-                case LOG -> new LogHistory(characters, true, findings).readInto(events);
-                case OPERATIONS, PLUME -> throw new AssertionError("read before");
-            }
-        } catch (MalformedException e) {
-            findings.add(e); // the rest cannot be read
-        }
     }
 
     /**
@@ -206,7 +180,7 @@ public final class HistoryFile {
             findings.throwIfAny();
         }
         Beginning beginning = new Beginning(initial(as), type, operations);
-        List<Operation> all = changes(beginning);
+        List<Operation> all = ofOption(as, beginning::changes);
         int before = all.size();
         operations.forEach(operation -> all.add(beginning.seen(operation, all.size())));
         List<Integer> allLines = new ArrayList<>(Collections.nCopies(before, 0));
@@ -228,12 +202,7 @@ public final class HistoryFile {
 
     /** Reads a value of an option, whose errors are not errors of the file. */
     private interface Reading<T> {
-        @Nullable
         T read() throws MalformedException;
-    }
-
-    private List<Operation> changes(Beginning beginning) throws IllFormedHistoryException {
-        return Objects.requireNonNull(ofOption(as, beginning::changes));
     }
 
     /** The initial value of all objects, from the option. */
@@ -247,30 +216,20 @@ public final class HistoryFile {
         ofOption(as, () -> Values.number(initial));
     }
 
-    private static <T> @Nullable T ofOption(As as, Reading<T> reading)
-            throws IllFormedHistoryException {
+    private static <T> T ofOption(As as, Reading<T> reading) throws IllFormedHistoryException {
         try {
             return reading.read();
         } catch (MalformedException e) {
-            Findings option = new Findings("--initial " + as.initial());
-            option.add(0, 0, e.what());
-            option.throwIfAny();
-            throw new AssertionError("there was something wrong", e);
+            throw new IllFormedHistoryException("--initial " + as.initial(), e.what());
         }
     }
 
     private static Edn onlyValue(String text) throws MalformedException {
-        try {
-            EdnReader reader = new EdnReader(Characters.of(text, 1, 1), false);
-            Edn value = reader.next();
-            Edn more = value == null ? null : reader.next();
-            if (value == null || more != null) {
-                throw new MalformedException(
-                        1, 1, value == null ? "expected a value" : "expected one value only");
-            }
-            return value;
-        } catch (IOException e) {
-            throw new AssertionError("a text in memory cannot be read", e);
+        List<Edn> values = EdnReader.first(2, text, 1, 1);
+        if (values.size() != 1) {
+            throw new MalformedException(
+                    1, 1, values.isEmpty() ? "expected a value" : "expected one value only");
         }
+        return values.get(0);
     }
 }

@@ -1,7 +1,6 @@
 package dev.anachron.histories.file;
 
 import dev.anachron.histories.IllFormedHistoryException;
-import dev.anachron.histories.event.Findings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -76,17 +75,14 @@ public final class JepsenFolder {
             }
         }
         if (runs.size() > 1) {
-            Findings several = new Findings(folder.toString());
-            several.add(
-                    0,
-                    0,
+            throw new IllFormedHistoryException(
+                    folder.toString(),
                     "there are " + runs.size() + " runs in this folder; expected one of them: "
                             + runs.keySet().stream()
                                     .limit(3)
                                     .map(Path::toString)
                                     .collect(Collectors.joining(", "))
                             + (runs.size() > 3 ? ", …" : ""));
-            several.throwIfAny();
         }
         return runs.values().stream().findFirst().orElse(null);
     }

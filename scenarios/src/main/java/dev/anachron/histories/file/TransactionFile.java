@@ -68,12 +68,11 @@ public final class TransactionFile {
             }
             EventFile source = new EventFile(file, recognised.layout());
             order = source.order();
-            events = new TransactionEvents(asked, initial, as.timeUnit(), order, findings);
-            source.readInto(events, findings);
-            if (events.workload() != null && source.otherOrder()) {
-                findings = new Findings(file.name());
-                events = new TransactionEvents(asked, initial, as.timeUnit(), order, findings);
-                source.sortInto(events, findings);
+            events = source.readInto(
+                    () -> new TransactionEvents(asked, initial, as.timeUnit(), order, findings),
+                    first -> first.workload() != null,
+                    findings);
+            if (source.wasReadTwice()) {
                 findings.throwIfAny();
             }
         } catch (IOException | MalformedException e) {

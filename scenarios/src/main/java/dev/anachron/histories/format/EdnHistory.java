@@ -145,9 +145,7 @@ public final class EdnHistory {
             return;
         }
         if (isCode(form) || defined) {
-            throw new MalformedException(
-                    form.line(),
-                    form.column(),
+            throw form.wrong(
                     "this code has events outside of one list; expected a single history, as in (def h [...])");
         }
         defined = true;
@@ -185,12 +183,9 @@ public final class EdnHistory {
             if (prefix != null) {
                 throw prefix;
             }
-            throw new MalformedException(
-                    next.line(),
-                    next.column(),
-                    Edn.shortened(next)
-                            + " begins no event; expected a map for each operation's begin"
-                            + " and end. If this line came from a log or a terminal, delete it");
+            throw next.wrong(Edn.shortened(next)
+                    + " begins no event; expected a map for each operation's begin"
+                    + " and end. If this line came from a log or a terminal, delete it");
         }
         if (!(next instanceof Edn.Fields map)) {
             throw Edn.expected(next, "a map for each operation's begin and end");

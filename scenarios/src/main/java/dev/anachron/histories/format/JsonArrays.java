@@ -105,17 +105,6 @@ final class JsonArrays {
     }
 
     private static Operation with(Operation o, Command command, Value value) {
-        return new Operation(
-                o.id(),
-                o.client(),
-                o.process(),
-                command,
-                o.invokedNanos(),
-                o.returnedNanos(),
-                o.outcome(),
-                value,
-                o.version(),
-                o.position(),
-                o.servedBy());
+        return o.part(command, o.outcome(), value);
     }
 }

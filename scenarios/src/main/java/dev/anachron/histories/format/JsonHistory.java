@@ -425,17 +425,11 @@ public final class JsonHistory {
                     "the argument " + node + " is no text; expected one, in quotes: \"" + node
                             + "\"");
         }
-        try {
-            EdnReader reader =
-                    new EdnReader(Characters.of(node.stringValue(), line.number(), column), false);
-            Edn argument = reader.next();
-            if (argument != null && reader.next() != null) {
-                throw line.wrong("argument", "found several values; expected one");
-            }
-            return argument == null ? new Edn.Nil(line.number(), column) : argument;
-        } catch (IOException e) {
-            throw new AssertionError("a text in memory cannot be read", e);
+        List<Edn> values = EdnReader.first(2, node.stringValue(), line.number(), column);
+        if (values.size() > 1) {
+            throw line.wrong("argument", "found several values; expected one");
         }
+        return values.isEmpty() ? new Edn.Nil(line.number(), column) : values.get(0);
     }
 
     /**

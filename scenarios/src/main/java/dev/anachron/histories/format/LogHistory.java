@@ -9,7 +9,6 @@ import dev.anachron.histories.event.Findings;
 import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -181,14 +180,9 @@ public final class LogHistory {
     private static Event printed(String text, int line, int column)
             throws IOException, MalformedException {
         Characters rest = Characters.of(text, line, column);
-        EdnReader reader = new EdnReader(rest, false);
-        List<Edn> parts = new ArrayList<>();
-        while (parts.size() < 4) {
-            Edn part = reader.next();
-            if (part == null) {
-                throw cutOff(line, column);
-            }
-            parts.add(part);
+        List<Edn> parts = new EdnReader(rest, false).next(4);
+        if (parts.size() < 4) {
+            throw cutOff(line, column);
         }
         String error = error(rest, parts);
         return new Event(

@@ -178,19 +178,8 @@ public final class Beginning {
     public Operation seen(Operation o, int id) {
         boolean first =
                 o.ok() && o.isRead() && o.value().equals(nothing.get(o.command().key()));
-        return o.id() == id && !first
-                ? o
-                : new Operation(
-                        id,
-                        o.client(),
-                        o.process(),
-                        o.command(),
-                        o.invokedNanos(),
-                        o.returnedNanos(),
-                        o.outcome(),
-                        first ? Value.nothing(o.value().text()) : o.value(),
-                        o.version(),
-                        o.position(),
-                        o.servedBy());
+        Operation seen =
+                first ? o.part(o.command(), o.outcome(), Value.nothing(o.value().text())) : o;
+        return o.id() == id ? seen : seen.numbered(id);
     }
 }

@@ -34,10 +34,7 @@ record OperationPayload(
             return agreed(one, names.of(one.key), one.function, one.argument, result);
         }
         if (names.keyed()) {
-            throw new MalformedException(
-                    one.place.line(),
-                    one.place.column(),
-                    "this has no :key, which other operations have; expected one");
+            throw one.place.wrong("this has no :key, which other operations have; expected one");
         }
         if (!names.tupled()) {
             return agreed(one, ONLY, one.function, one.argument, result);
@@ -125,9 +122,7 @@ record OperationPayload(
     private static void agree(Recorded one, Edn began, @Nullable Edn ended, String expected)
             throws MalformedException {
         if (one.outcome == Outcome.OK && ended != null && !ended.text().equals(began.text())) {
-            throw new MalformedException(
-                    ended.line(),
-                    ended.column(),
+            throw ended.wrong(
                     "process " + one.process.name() + " ends its :" + one.function.text() + " with "
                             + Edn.shortened(ended) + ", but began it with " + Edn.shortened(began)
                             + " in line " + one.place.line() + "; expected " + expected);
@@ -137,18 +132,16 @@ record OperationPayload(
     private static List<Edn> micro(Edn value, boolean asked) throws MalformedException {
         if (value instanceof Edn.Vec all
                 && all.items().size() == 1
-                && all.items().get(0) instanceof Edn.Vec one
-                && one.items().size() == 3) {
-            return one.items();
-        }
-        if (asked
-                && value instanceof Edn.Vec all
-                && all.items().size() == 1
-                && all.items().get(0) instanceof Edn.Vec one
-                && one.items().size() == 2
-                && TransactionSyntax.reads(value)) {
-            return List.of(
-                    one.items().get(0), one.items().get(1), new Edn.Nil(one.line(), one.column()));
+                && all.items().get(0) instanceof Edn.Vec one) {
+            if (one.items().size() == 3) {
+                return one.items();
+            }
+            if (asked && one.items().size() == 2 && TransactionSyntax.reads(value)) {
+                return List.of(
+                        one.items().get(0),
+                        one.items().get(1),
+                        new Edn.Nil(one.line(), one.column()));
+            }
         }
         throw Edn.expected(value, "a transaction of one operation, as [[:r key nil]]");
     }

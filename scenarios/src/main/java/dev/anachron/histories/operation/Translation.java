@@ -235,8 +235,7 @@ public final class Translation {
             }
             try {
                 if (!type.knows(one.function)) {
-                    throw new MalformedException(
-                            one.place.line(), one.place.column(), type.refusal(one.function));
+                    throw one.place.wrong(type.refusal(one.function));
                 }
                 OperationPayload said = OperationPayload.of(one, names);
                 int first = operations.size();
@@ -273,18 +272,10 @@ public final class Translation {
         for (Operation one : all) {
             String item = missed.get(one.id());
             if (item != null || !endsOfDrains.get(one.id())) {
-                operations.add(new Operation(
-                        operations.size(),
-                        one.client(),
-                        one.process(),
-                        item == null ? one.command() : new Command.Dequeue(item),
-                        one.invokedNanos(),
-                        one.returnedNanos(),
-                        one.outcome(),
-                        one.value(),
-                        one.version(),
-                        one.position(),
-                        one.servedBy()));
+                Operation assigned = item == null
+                        ? one
+                        : one.part(new Command.Dequeue(item), one.outcome(), one.value());
+                operations.add(assigned.numbered(operations.size()));
                 lines.add(allLines.get(one.id()));
             }
         }
@@ -424,9 +415,7 @@ public final class Translation {
         long size = number == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(number);
         long before = counted.getOrDefault(key, 0L);
         if (before > Long.MAX_VALUE - size) {
-            throw new MalformedException(
-                    one.place.line(),
-                    one.place.column(),
+            throw one.place.wrong(
                     "with this addition a sum may leave the range of 64-bit numbers; expected smaller numbers");
         }
         counted.put(key, before + size);

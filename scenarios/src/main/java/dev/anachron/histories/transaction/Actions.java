@@ -57,13 +57,12 @@ final class Actions {
             }
         } else if (!workload.functions().contains(event.functionName())) {
             String written = event.functionName();
-            throw new MalformedException(
-                    event.placeOfFunction().line(),
-                    event.placeOfFunction().column(),
-                    event.function() == null
-                            ? event.lacks(":f")
-                            : "unknown :f :" + written
-                                    + Nearest.expectation(written, workload.functions()));
+            throw event.placeOfFunction()
+                    .wrong(
+                            event.function() == null
+                                    ? event.lacks(":f")
+                                    : "unknown :f :" + written
+                                            + Nearest.expectation(written, workload.functions()));
         }
     }
 
@@ -84,10 +83,8 @@ final class Actions {
     private void micro(Event began, @Nullable Event ended) throws MalformedException {
         Edn asked = began.value();
         if (asked == null) {
-            throw new MalformedException(
-                    began.place().line(),
-                    began.place().column(),
-                    "this has no :value; expected " + MicroOperations.EXPECTED
+            throw began.place()
+                    .wrong("this has no :value; expected " + MicroOperations.EXPECTED
                             + began.hint(":value"));
         }
         several |= !(asked instanceof Edn.Vec all && all.items().size() == 1);

@@ -8,7 +8,6 @@ import dev.anachron.histories.TransactionRecords;
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.event.Event;
 import dev.anachron.histories.event.Moments;
-import dev.anachron.histories.event.Nemesis;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class EventRecords implements TransactionRecords {
     private static final int NONE = -1;
 
-    private final Moments moments = new Moments();
-    private final Nemesis nemesis = new Nemesis();
+    private final Moments moments;
     private final Map<String, NodeId> names = new HashMap<>();
     private final Map<Integer, String> words = new HashMap<>();
     private final IntList calls = new IntList();
@@ -30,12 +28,8 @@ final class EventRecords implements TransactionRecords {
     private final IntList lines = new IntList();
     private final List<@Nullable NodeId> nodes = new ArrayList<>();
 
-    void ofClient(Event event, long nanos) {
-        moments.take(event, nanos);
-    }
-
-    void ofNemesis(Event event, long nanos) {
-        nemesis.take(event, nanos, moments.size());
+    EventRecords(Moments moments) {
+        this.moments = moments;
     }
 
     /** @param place the number of the event among those of clients */
@@ -78,10 +72,6 @@ final class EventRecords implements TransactionRecords {
         return Optional.ofNullable(words.get(transaction));
     }
 
-    void end() {
-        moments.settle();
-    }
-
     @Override
     public boolean timed() {
         return moments.remark() == null;
@@ -89,7 +79,7 @@ final class EventRecords implements TransactionRecords {
 
     @Override
     public List<FaultReport> faults() {
-        return nemesis.faults(moments);
+        return moments.faults();
     }
 
     @Override

@@ -10,15 +10,13 @@ import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.event.Event;
 import dev.anachron.histories.event.Events;
 import dev.anachron.histories.event.Findings;
-import dev.anachron.histories.event.Pairing;
+import dev.anachron.histories.event.Moments;
 import dev.anachron.histories.event.Processes;
 import dev.anachron.histories.event.Processes.Client;
-import dev.anachron.histories.event.TimeOrder;
 import dev.anachron.histories.event.Times;
 import dev.anachron.histories.event.TransactionSyntax;
 import dev.anachron.history.Outcome;
 import dev.anachron.text.MalformedException;
-import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,12 +47,10 @@ public final class TransactionEvents implements Events {
     /** Whether an event could not be read. It may be the one that another event lacks. */
     private boolean missed;
 
-    private final TimeOrder timeOrder;
-
-    private final Times times;
+    private final Moments moments;
     private final boolean timed;
     private boolean named;
-    private final EventRecords records = new EventRecords();
+    private final EventRecords records;
 
     /** The times of faults decide no verdict, so their problems are not reported. */
     private final Times faultTimes;
@@ -78,8 +74,8 @@ public final class TransactionEvents implements Events {
             @Nullable TimeUnit unit,
             KnownOrder order,
             Findings findings) {
-        this.times = new Times(unit, findings);
-        this.timeOrder = new TimeOrder(order, findings);
+        this.moments = new Moments(new Times(unit, findings), order, findings);
+        this.records = new EventRecords(moments);
         this.faultTimes = new Times(unit, new Findings(""));
         this.timed = order.realTime();
         this.asked = asked;
@@ -124,9 +120,7 @@ public final class TransactionEvents implements Events {
             actions.increments(doubtful);
         }
         acceptAll();
-        times.end();
-        records.end();
-        timeOrder.end();
+        moments.settle();
         if (!timed) {
             builder.untimed();
             returns.forEach(Runnable::run);
@@ -142,13 +136,11 @@ public final class TransactionEvents implements Events {
 
     @Override
     public void take(Event event) {
-        if (!concerns(event)) {
-            records.ofNemesis(event, faultTimes.nanos(event));
+        if (!processes.isOfClient(event)) {
+            moments.takeOfNemesis(event, faultTimes.nanos(event));
             return;
         }
-        long nanos = times.nanos(event);
-        timeOrder.take(event, nanos);
-        records.ofClient(event, nanos);
+        moments.take(event);
         named |= event.function() != null;
         if (!waiting()) {
             accept(event);
@@ -174,12 +166,6 @@ public final class TransactionEvents implements Events {
                 || (workload == Workload.DIRTY_READS && workloads.rows() == 0);
     }
 
-    /** Whether an event belongs to a client. */
-    private boolean concerns(Event event) {
-        Edn process = event.process();
-        return process == null || processes.client(process, event.typeKeyword()) != null;
-    }
-
     private void acceptAll() {
         actions.rows(workloads.rows());
         doubtful.forEach(this::accept);
@@ -201,21 +187,13 @@ public final class TransactionEvents implements Events {
             return;
         }
         Client client = Objects.requireNonNull(processes.client(process, event.typeKeyword()));
-        Edn type = event.type();
-        switch (event.typeKeyword()) {
-            case ":invoke" -> began(client, event);
-            case ":ok" -> ended(client, Outcome.OK, event);
-            case ":fail" -> ended(client, Outcome.FAIL, event);
-            case ":info" -> ended(client, Outcome.INFO, event);
-            default -> {
-                missed = true;
-                findings.add(
-                        type == null ? event.place() : type,
-                        type == null
-                                ? event.lacks(":type")
-                                : "unknown :type " + type.text()
-                                        + Nearest.expectation(event.typeKeyword(), Pairing.TYPES));
-            }
+        if (!event.hasKnownType()) {
+            findings.add(event.wrongType());
+            missed = true;
+        } else if (event.typeKeyword().equals(":invoke")) {
+            began(client, event);
+        } else {
+            ended(client, event.outcome(), event);
         }
     }
 
@@ -252,19 +230,15 @@ public final class TransactionEvents implements Events {
             return;
         }
         if (one == null) {
-            findings.add(
-                    event.place(),
-                    "process " + client.name() + " ends with :" + outcome.text()
-                            + " what it did not begin; expected its :invoke before");
+            findings.add(event.place(), client.endsNothing(event));
             return;
         }
         String begun = one.began.functionName();
         if (event.function() != null && !event.functionName().equals(begun)) {
             findings.add(
                     event.function(),
-                    "process " + client.name() + " ends a :" + event.functionName()
-                            + ", but began a :" + begun + " in line "
-                            + one.began.place().line());
+                    client.endsAnother(
+                            event.functionName(), begun, one.began.place().line()));
         }
         records.ended(one.transaction, outcome, event, place);
         if (timed) {

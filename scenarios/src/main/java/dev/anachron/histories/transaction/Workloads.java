@@ -49,7 +49,6 @@ final class Workloads {
         }
         if (value instanceof Edn.Fields map && numbers(map)) {
             maps |= function.equals("read");
-            return null;
         }
         return null;
     }
