@@ -58,9 +58,7 @@ public final class Difference {
         Problems problems = new Problems();
         Tree tree = TreeParser.parse(source, problems);
         problems.throwIfAny();
-        Mapping mapping = tree instanceof Mapping map
-                ? map
-                : new Mapping(new Place(source.name(), 1, 1), List.of());
+        Mapping mapping = Tree.mappingOf(tree, new Place(source.name(), 1, 1));
         for (String word : WORDS) {
             mapping = mapping.without(word);
         }

@@ -11,9 +11,17 @@ import dev.anachron.text.Place;
  * @param text {@code what is wrong; what was expected; did you mean 'x'?}
  */
 public record Problem(String file, int line, int column, String text) {
+    public Problem(Place place, String text) {
+        this(place.file(), place.line(), place.column(), text);
+    }
+
+    public Place place() {
+        return new Place(file, line, column);
+    }
+
     /** {@code file:line:column: text}. */
     @Override
     public String toString() {
-        return new Place(file, line, column) + ": " + text;
+        return place() + ": " + text;
     }
 }

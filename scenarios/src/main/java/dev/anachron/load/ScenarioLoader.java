@@ -25,6 +25,7 @@ import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup;
@@ -35,7 +36,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -96,10 +96,8 @@ public final class ScenarioLoader {
      */
     public static Heading heading(Source source) throws InvalidScenarioException {
         Problems problems = new Problems();
-        Mapping root =
-                new ScenarioLoader(source, Overrides.NONE, Catalogues.standard()).parsed(problems);
-        Fields top = Fields.of(root, "a scenario", ScenarioReader.KEYS, problems);
-        ScenarioReader head = new ScenarioReader(Objects.requireNonNull(top));
+        Mapping root = parsed(source, problems);
+        ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, problems));
         Heading heading =
                 new Heading(head.name(), head.text("question"), head.text("story"), head.tags());
         problems.throwIfAny();
@@ -124,8 +122,7 @@ public final class ScenarioLoader {
      */
     public static String alone(Source source) throws InvalidScenarioException {
         Problems problems = new Problems();
-        Mapping root =
-                new ScenarioLoader(source, Overrides.NONE, Catalogues.standard()).parsed(problems);
+        Mapping root = parsed(source, problems);
         Mapping whole = new MeasuredFiles(source, problems).inline(root);
         problems.throwIfAny();
         return whole.equals(root) ? source.text() : TreeWriter.write(whole);
@@ -138,8 +135,7 @@ public final class ScenarioLoader {
      */
     public static String writtenFor(Source source) throws InvalidScenarioException {
         Problems problems = new Problems();
-        Mapping root =
-                new ScenarioLoader(source, Overrides.NONE, Catalogues.standard()).parsed(problems);
+        Mapping root = parsed(source, problems);
         return WrittenFor.of(new MeasuredFiles(source, problems).inline(root)).line();
     }
 
@@ -151,8 +147,7 @@ public final class ScenarioLoader {
     public static String forReaders(Source source) throws InvalidScenarioException {
         String text = alone(source);
         Source alone = new Source(source.name(), text);
-        Mapping root = new ScenarioLoader(alone, Overrides.NONE, Catalogues.standard())
-                .parsed(new Problems());
+        Mapping root = parsed(alone, new Problems());
         // The choices of parameters would count as changes.
         if (root.find(ScenarioReader.WRITTEN_FOR) != null
                 || root.find(ScenarioReader.PARAMETERS) != null
@@ -175,9 +170,8 @@ public final class ScenarioLoader {
             throws InvalidScenarioException {
         Problems problems = new Problems();
         ScenarioLoader loader = new ScenarioLoader(source, overrides, Catalogues.standard());
-        Mapping root = loader.changed(loader.parsed(problems), problems);
-        ScenarioReader head = new ScenarioReader(Objects.requireNonNull(
-                Fields.of(root, "a scenario", ScenarioReader.KEYS, problems)));
+        Mapping root = loader.changed(parsed(source, problems), problems);
+        ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, problems));
         Map<String, Mapping> trees = new LinkedHashMap<>();
         for (Plan plan : head.selected(head.plans(), overrides.variants())) {
             trees.put(plan.name(), ResolvedYaml.variant(root, plan, problems));
@@ -187,9 +181,7 @@ public final class ScenarioLoader {
 
     private List<Knob> knobs() throws InvalidScenarioException {
         Problems problems = new Problems();
-        Mapping root =
-                new MeasuredFiles(source, problems).inline(changed(parsed(problems), problems));
-        problems.throwIfAny();
+        Mapping root = whole(problems);
         List<Knob> written = knobs(root, new Problems());
         return written.isEmpty()
                 ? knobs(DerivedKnobs.in(root, catalogues.protocols()), new Problems())
@@ -203,8 +195,7 @@ public final class ScenarioLoader {
     /** The problems of the first variant that runs. */
     private Problems problemsOf(Mapping root) {
         Problems problems = new Problems();
-        Fields top = Fields.of(root, "a scenario", ScenarioReader.KEYS, problems);
-        ScenarioReader head = new ScenarioReader(Objects.requireNonNull(top));
+        ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, problems));
         Plan plan = head.selected(head.plans(), overrides.variants()).get(0);
         Mapping tree = ResolvedYaml.variant(root, plan, problems);
         VariantContent.of(
@@ -217,12 +208,10 @@ public final class ScenarioLoader {
 
     private Loaded load() throws InvalidScenarioException {
         Problems problems = new Problems();
-        Mapping root =
-                new MeasuredFiles(source, problems).inline(changed(parsed(problems), problems));
-        problems.throwIfAny();
+        Mapping root = whole(problems);
 
-        Fields top = Fields.of(root, "a scenario", ScenarioReader.KEYS, problems);
-        ScenarioReader head = new ScenarioReader(Objects.requireNonNull(top));
+        Fields top = ScenarioReader.top(root, problems);
+        ScenarioReader head = new ScenarioReader(top);
         List<Plan> plans = head.plans();
         List<Plan> selected = head.selected(plans, overrides.variants());
         String name = head.name();
@@ -290,7 +279,7 @@ public final class ScenarioLoader {
         }
         // The choices of parameters are the author's own.
         Problems ignored = new Problems();
-        Mapping file = parsed(ignored);
+        Mapping file = parsed(source, ignored);
         Parameters parameters = Parameters.of(file, ignored);
         List<Entry> choices = new ArrayList<>();
         for (String set : overrides.sets()) {
@@ -386,19 +375,24 @@ public final class ScenarioLoader {
         return variants;
     }
 
-    private Mapping parsed(Problems problems) throws InvalidScenarioException {
+    private static Mapping parsed(Source source, Problems problems)
+            throws InvalidScenarioException {
         return TreeParser.parseFile(source, "a scenario, which starts with name:", problems);
+    }
+
+    /** The tree with the changes of the command line and the values of its CSV files. */
+    private Mapping whole(Problems problems) throws InvalidScenarioException {
+        Mapping changed = changed(parsed(source, problems), problems);
+        Mapping root = new MeasuredFiles(source, problems).inline(changed);
+        problems.throwIfAny();
+        return root;
     }
 
     /** The tree with only these changes; null if they need others. */
     private @Nullable Mapping withOnly(List<String> sets) {
-        Problems problems = new Problems();
         Overrides some = new Overrides(sets, overrides.seed(), overrides.variants());
-        ScenarioLoader loader = new ScenarioLoader(source, some, catalogues);
         try {
-            Mapping root = loader.changed(loader.parsed(problems), problems);
-            Mapping whole = new MeasuredFiles(source, problems).inline(root);
-            return problems.isEmpty() ? whole : null;
+            return new ScenarioLoader(source, some, catalogues).whole(new Problems());
         } catch (InvalidScenarioException e) {
             return null;
         }
@@ -431,10 +425,8 @@ public final class ScenarioLoader {
         if (seed == null && changed.value("seed") != null) {
             return changed;
         }
-        Place place = Place.option("--seed");
         long written = seed == null ? ScenarioReader.SEED : seed;
-        return changed.with(
-                new Entry(place, "seed", new Tree.Scalar(place, Long.toString(written))));
+        return changed.with(new Trees(Place.option("--seed")).entry("seed", written));
     }
 
     /** The story of a variant. */
@@ -442,8 +434,7 @@ public final class ScenarioLoader {
         Tree story = plan.tree() != null && plan.tree().value() instanceof Mapping mapping
                 ? mapping.value("story")
                 : null;
-        String text = story instanceof Tree.Scalar scalar ? scalar.text() : null;
-        return text == null ? "" : text.strip();
+        return Tree.textOf(story).strip();
     }
 
     /** The value as written; shortened if it is a column of measured values. */
@@ -455,12 +446,10 @@ public final class ScenarioLoader {
     }
 
     private static List<String> changes(Plan plan) {
-        return plan.tree() != null && plan.tree().value() instanceof Mapping mapping
-                ? mapping.entries().stream()
-                        .filter(entry -> !EXPLAINED_ELSEWHERE.contains(
-                                Changes.split(entry.key()).get(0)))
-                        .map(entry -> entry.key() + ": " + shown(entry.value()))
-                        .toList()
-                : List.of();
+        return plan.changes().stream()
+                .filter(entry ->
+                        !EXPLAINED_ELSEWHERE.contains(Changes.split(entry.key()).get(0)))
+                .map(entry -> entry.key() + ": " + shown(entry.value()))
+                .toList();
     }
 }

@@ -2,23 +2,36 @@ package dev.anachron.text;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Reads all files below a folder, by their paths from there, with slashes. */
+/** Reads a file that is shipped, or all files below a folder, by their paths from there, with slashes. */
 public final class Resources {
     private Resources() {}
+
+    /** The text of a file that is shipped beside a class. */
+    public static String text(Class<?> beside, String name) {
+        try (InputStream in = beside.getResourceAsStream(name)) {
+            return new String(
+                    Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** A folder beside this class: in its jar, or among the compiled classes. */
     public static SortedMap<String, byte[]> shipped(String folder) {

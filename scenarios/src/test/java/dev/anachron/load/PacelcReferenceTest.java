@@ -85,7 +85,7 @@ class PacelcReferenceTest {
     }
 
     private static String text(@Nullable Tree tree) {
-        return tree == null ? "" : Objects.requireNonNull(SystemProfile.text(tree));
+        return tree == null ? "" : Objects.requireNonNull(Tree.textOf(tree));
     }
 
     private static String letters(List<Operation> all, Predicate<Operation> kind, String client) {

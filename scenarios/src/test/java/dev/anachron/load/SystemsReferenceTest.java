@@ -48,9 +48,9 @@ class SystemsReferenceTest {
     private void system(String name) {
         SystemProfile profile = SystemProfile.named(name, Place.option(name));
         line("");
-        line("## `" + name + "`: " + SystemProfile.text(profile.tree().value("title")));
+        line("## `" + name + "`: " + Tree.textOf(profile.tree().value("title")));
         line("");
-        line("As of " + SystemProfile.text(profile.tree().value("as-of")) + ".");
+        line("As of " + Tree.textOf(profile.tree().value("as-of")) + ".");
         measured(profile);
         table("cluster", "source");
         row("`protocol: " + profile.protocol() + "`", profile.part("protocol"));
@@ -88,12 +88,12 @@ class SystemsReferenceTest {
             line("**Not measured** against the real system: it only follows its documents.");
             return;
         }
-        line("**Measured** against " + SystemProfile.text(measured.value("against")) + ". "
-                + SystemProfile.text(measured.value("method")));
+        line("**Measured** against " + Tree.textOf(measured.value("against")) + ". "
+                + Tree.textOf(measured.value("method")));
         table("figure", "real", "simulated", "deviation");
         for (Tree figure : Fields.items(Objects.requireNonNull(measured.value("figures")))) {
             line(Fields.items(figure).stream()
-                    .map(SystemProfile::text)
+                    .map(Tree::textOf)
                     .collect(Collectors.joining(" | ", "| ", " |")));
         }
     }
@@ -143,7 +143,7 @@ class SystemsReferenceTest {
     }
 
     private static String source(Tree line) {
-        return SystemProfile.text(((Mapping) line).value(SystemProfile.SOURCE));
+        return Tree.textOf(((Mapping) line).value(SystemProfile.SOURCE));
     }
 
     private void table(String... columns) {

@@ -110,7 +110,7 @@ class SystemsTest {
                         .entries()
                         .forEach(value -> lines.add(value.value())));
         assertThat(lines)
-                .allSatisfy(line -> assertThat(SystemProfile.text(((Mapping) line).value("source")))
+                .allSatisfy(line -> assertThat(Tree.textOf(((Mapping) line).value("source")))
                         .as(TreeWriter.flow(line))
                         .hasSizeGreaterThan(10));
         assertThat(profile.leftOut()).isNotEmpty();

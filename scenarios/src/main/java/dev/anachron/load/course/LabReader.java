@@ -53,13 +53,12 @@ public final class LabReader {
         if (listed instanceof Tree.Items items && items.items().isEmpty()) {
             problems.add(listed.place(), "this lab has no task; expected at least one");
         }
-        for (Tree item : Fields.itemsOnly(listed, "'tasks'", problems)) {
-            Fields fields = Fields.of(item, "a task", TASK_KEYS, problems);
-            Lab.Task task = fields == null ? null : task(fields);
+        lab.eachMap("tasks", "a task", TASK_KEYS, fields -> {
+            Lab.Task task = task(fields);
             if (task != null) {
                 tasks.add(task);
             }
-        }
+        });
         problems.throwIfAny();
         return new Lab(name, secret, tasks);
     }
@@ -85,12 +84,12 @@ public final class LabReader {
     }
 
     private static long atLeast(long least, String text) throws Malformed {
-        long number = Quantities.whole(text);
-        if (number < least || number > AT_MOST) {
-            throw new Malformed(Text.quoted(text) + " is outside its bounds; expected at least "
-                    + least + " and at most " + AT_MOST);
-        }
-        return number;
+        return Quantities.whole(
+                text,
+                least,
+                AT_MOST,
+                () -> Text.quoted(text) + " is outside its bounds; expected at least " + least
+                        + " and at most " + AT_MOST);
     }
 
     /** The path from the lab's folder, if an absolute one or one with {@code ..} leads into it. */

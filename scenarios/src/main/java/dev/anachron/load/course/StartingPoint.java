@@ -31,13 +31,8 @@ public final class StartingPoint {
         List<String> chosen = variant.isEmpty() ? List.of() : List.of(variant);
         Loaded loaded = ScenarioLoader.load(source, new Overrides(List.of(), null, chosen));
         String name = loaded.scenario().variants().get(0).name();
-        Problems problems = new Problems();
-        Tree tree = TreeParser.parse(new Source(source.name(), loaded.variantYaml(name)), problems);
-        problems.throwIfAny();
-        if (!(tree instanceof Tree.Mapping mapping)) {
-            throw new IllegalStateException("a scenario is a map");
-        }
-        Tree.Mapping plain = mapping;
+        Tree.Mapping plain = TreeParser.parseFile(
+                new Source(source.name(), loaded.variantYaml(name)), "a scenario", new Problems());
         for (String key : TOLD) {
             plain = plain.without(key);
         }

@@ -1,5 +1,7 @@
 package dev.anachron.load.course;
 
+import dev.anachron.spi.Spelling;
+
 import java.util.List;
 import java.util.SortedMap;
 
@@ -20,18 +22,12 @@ public record Syllabus(
 
     /** The difficulty of a scenario. */
     public enum Level {
-        FIRST("first"),
-        SECOND("second"),
-        ADVANCED("advanced");
-
-        private final String word;
-
-        Level(String word) {
-            this.word = word;
-        }
+        FIRST,
+        SECOND,
+        ADVANCED;
 
         public String word() {
-            return word;
+            return Spelling.of(this);
         }
     }
 

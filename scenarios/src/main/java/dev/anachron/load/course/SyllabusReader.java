@@ -16,6 +16,8 @@ import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.load.yaml.Trees;
+import dev.anachron.spi.Spelling;
 import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,18 +59,19 @@ public final class SyllabusReader {
     public static Exercise exercise(String text) throws InvalidScenarioException {
         SyllabusReader reader = new SyllabusReader();
         Tree tree = TreeParser.parse(new Source("exercise.yaml", text), reader.problems);
-        Exercise exercise = tree == null ? null : reader.exercise(tree);
+        Fields fields = tree == null
+                ? null
+                : Fields.of(tree, "an exercise", EXERCISE_KEYS, reader.problems);
+        Exercise exercise = fields == null ? null : reader.exercise(fields);
         reader.problems.throwIfAny();
         return Objects.requireNonNull(exercise);
     }
 
     /** The text that {@link #exercise(String)} reads, without the solution. */
     public static String text(Exercise exercise) {
-        Place nowhere = Place.option("");
-        List<Tree> change = new ArrayList<>();
-        exercise.change().forEach(path -> change.add(new Tree.Scalar(nowhere, path)));
-        return "task: " + TreeWriter.flow(new Tree.Scalar(nowhere, exercise.task()))
-                + "\nchange: " + TreeWriter.flow(new Tree.Items(nowhere, change))
+        Trees trees = new Trees(Place.option(""));
+        return "task: " + TreeWriter.flow(trees.of(exercise.task()))
+                + "\nchange: " + TreeWriter.flow(trees.of(exercise.change()))
                 + "\ngoal: " + exercise.goal() + "\n";
     }
 
@@ -80,20 +83,11 @@ public final class SyllabusReader {
         Fields fields = Objects.requireNonNull(top);
         String title = fields.require("course", "Consistency in twelve lessons", text -> text, "");
         List<Lesson> lessons = new ArrayList<>();
-        Tree listed = fields.need("lessons", "[{ scenario: monotonic-reads }]");
-        for (Tree item : Fields.itemsOnly(listed, "'lessons'", problems)) {
-            Fields lesson = Fields.of(item, "a lesson", LESSON_KEYS, problems);
-            if (lesson != null) {
-                lessons.add(lesson(lesson, scenarios));
-            }
-        }
+        fields.need("lessons", "[{ scenario: monotonic-reads }]");
+        fields.eachMap(
+                "lessons", "a lesson", LESSON_KEYS, one -> lessons.add(lesson(one, scenarios)));
         List<Choice> choices = new ArrayList<>();
-        for (Tree item : Fields.itemsOnly(fields.find("choices"), "'choices'", problems)) {
-            Fields choice = Fields.of(item, "a choice", CHOICE_KEYS, problems);
-            if (choice != null) {
-                choices.add(choice(choice));
-            }
-        }
+        fields.eachMap("choices", "a choice", CHOICE_KEYS, one -> choices.add(choice(one)));
         Syllabus syllabus = new Syllabus(title, lessons, levels(fields, scenarios), choices);
         problems.throwIfAny();
         return syllabus;
@@ -105,12 +99,8 @@ public final class SyllabusReader {
             problems.unknown(fields.placeOf("scenario"), "scenario", scenario, scenarios);
         }
         List<Exercise> exercises = new ArrayList<>();
-        for (Tree item : Fields.itemsOnly(fields.find("exercises"), "'exercises'", problems)) {
-            Exercise exercise = exercise(item);
-            if (exercise != null) {
-                exercises.add(exercise);
-            }
-        }
+        fields.eachMap(
+                "exercises", "an exercise", EXERCISE_KEYS, one -> exercises.add(exercise(one)));
         return new Lesson(
                 scenario,
                 fields.read("part", String::strip, ""),
@@ -122,37 +112,23 @@ public final class SyllabusReader {
 
     private List<Question> questions(Fields lesson, String scenario, List<String> scenarios) {
         List<Question> questions = new ArrayList<>();
-        for (Tree item : Fields.itemsOnly(lesson.find("questions"), "'questions'", problems)) {
-            Fields fields = Fields.of(item, "a question", QUESTION_KEYS, problems);
-            if (fields == null) {
-                continue;
-            }
+        lesson.eachMap("questions", "a question", QUESTION_KEYS, fields -> {
             String run = fields.read("run", String::strip, scenario);
-            if (!scenarios.contains(run)) {
-                problems.unknown(fields.placeOf("run"), "scenario", run, scenarios);
-            }
+            problems.checkName(fields.placeOf("run"), "scenario", run, scenarios);
             questions.add(new Question(
                     fields.require("ask", "What does R + W > N promise?", String::strip, ""),
                     fields.require("answer", "That quorums overlap.", String::strip, ""),
                     run,
                     fields.read("variant", String::strip, "")));
-        }
+        });
         return questions;
     }
 
-    private @Nullable Exercise exercise(Tree tree) {
-        Fields fields = Fields.of(tree, "an exercise", EXERCISE_KEYS, problems);
-        if (fields == null) {
-            return null;
-        }
+    private Exercise exercise(Fields fields) {
         String task = fields.require("task", "Make every read fresh.", String::strip, "");
-        Tree change = fields.find("change");
         Tree goal = fields.need("goal", "{ stale-reads: \"= 0\" }");
         if (goal != null && !(goal instanceof Mapping)) {
-            problems.add(
-                    goal.place(),
-                    "'goal' is " + goal.kind()
-                            + "; expected expectations such as { stale-reads: \"= 0\" }");
+            problems.wrongKind(goal, "'goal'", "expectations such as { stale-reads: \"= 0\" }");
         } else {
             Catalogues known = Catalogues.standard();
             new ExpectReader(problems, known.checkers(), known.checkers(), known.measures())
@@ -161,27 +137,14 @@ public final class SyllabusReader {
         return new Exercise(
                 task,
                 fields.read("hint", String::strip, ""),
-                change == null
-                        ? List.of()
-                        : Fields.words(change, problems).stream()
-                                .map(Word::text)
-                                .toList(),
+                Fields.scalars(fields.find("change"), text -> text, problems),
                 goal == null ? "" : TreeWriter.flow(goal),
                 changes(fields.find("solution")));
     }
 
     private List<String> changes(@Nullable Tree solution) {
-        if (solution == null) {
-            return List.of();
-        }
-        if (!(solution instanceof Mapping mapping)) {
-            problems.add(
-                    solution.place(),
-                    "'solution' is " + solution.kind()
-                            + "; expected changes such as { cluster.settings.reads: lease }");
-            return List.of();
-        }
-        return mapping.entries().stream()
+        String expected = "changes such as { cluster.settings.reads: lease }";
+        return Fields.entries(solution, "'solution'", expected, problems).stream()
                 .map(entry -> entry.key() + "=" + TreeWriter.flow(entry.value()))
                 .toList();
     }
@@ -197,17 +160,10 @@ public final class SyllabusReader {
     /** {@code first: [..]}: the names by level. */
     private SortedMap<String, Level> levels(Fields top, List<String> scenarios) {
         SortedMap<String, Level> levels = new TreeMap<>();
-        List<String> words =
-                List.of(Level.FIRST.word(), Level.SECOND.word(), Level.ADVANCED.word());
-        Fields fields = Fields.ofOptional(top.find("levels"), "'levels'", words, problems);
-        if (fields == null) {
-            return levels;
-        }
+        Fields fields = top.section("levels", Spelling.all(Level.values()));
         for (Entry entry : fields.mapping().entries()) {
             for (Word name : Fields.words(entry.value(), problems)) {
-                if (!scenarios.contains(name.text())) {
-                    problems.unknown(name.place(), "scenario", name.text(), scenarios);
-                }
+                problems.checkName(name.place(), "scenario", name.text(), scenarios);
                 for (Level level : Level.values()) {
                     if (level.word().equals(entry.key())) {
                         levels.put(name.text(), level);

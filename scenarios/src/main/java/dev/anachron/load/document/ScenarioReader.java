@@ -22,11 +22,11 @@ import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
-import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -163,6 +163,11 @@ public final class ScenarioReader {
     private final Fields top;
     private final Problems problems;
 
+    /** The top-level keys of a scenario. Unknown ones are reported. */
+    public static Fields top(Mapping root, Problems problems) {
+        return Objects.requireNonNull(Fields.of(root, "a scenario", KEYS, problems));
+    }
+
     public ScenarioReader(Fields top) {
         this.top = top;
         this.problems = top.problems();
@@ -177,6 +182,10 @@ public final class ScenarioReader {
     public record Plan(String name, @Nullable Entry tree) {
         public boolean isBase() {
             return tree == null;
+        }
+
+        public List<Entry> changes() {
+            return tree == null ? List.of() : Tree.entriesOf(tree.value());
         }
     }
 
@@ -202,15 +211,7 @@ public final class ScenarioReader {
     }
 
     public List<String> tags() {
-        Tree tree = top.find("tags");
-        List<String> tags = new ArrayList<>();
-        for (Tree item : tree == null ? List.<Tree>of() : Fields.items(tree)) {
-            String tag = Fields.scalar(item, Names::title, problems);
-            if (tag != null) {
-                tags.add(tag);
-            }
-        }
-        return tags;
+        return Fields.scalars(top.find("tags"), Names::title, problems);
     }
 
     public long seed() {
@@ -243,17 +244,16 @@ public final class ScenarioReader {
                 return plans.subList(0, 1);
             }
         } else if (tree != null) {
-            problems.add(
-                    tree.place(),
-                    "'variants' is " + tree.kind() + "; expected a map such as"
-                            + " { lease: { cluster.settings.reads: lease } }");
+            problems.wrongKind(
+                    tree,
+                    "'variants'",
+                    "a map such as" + " { lease: { cluster.settings.reads: lease } }");
         }
         return plans;
     }
 
     private boolean isVariant(Entry entry, Set<String> names) {
-        Scalar name = new Scalar(entry.place(), entry.key());
-        if (Fields.scalar(name, Names::title, problems) == null) {
+        if (Fields.key(entry, Names::title, problems) == null) {
             return false;
         }
         if (FILES.contains(entry.key().toLowerCase(Locale.ROOT))) {
@@ -273,9 +273,10 @@ public final class ScenarioReader {
         }
         if (!(entry.value() instanceof Mapping mapping)) {
             if (!entry.value().isNothing()) {
-                problems.add(
-                        entry.value().place(),
-                        "a variant is " + entry.value().kind() + "; expected a map of paths and"
+                problems.wrongKind(
+                        entry.value(),
+                        "a variant",
+                        "a map of paths and"
                                 + " values, for example { cluster.settings.reads: lease }");
             }
             return entry.value().isNothing();
@@ -301,17 +302,14 @@ public final class ScenarioReader {
         for (String name : wanted) {
             words.add(new Fields.Word(Place.option("--variant " + name), name));
         }
-        Tree run = top.find("run");
-        if (wanted.isEmpty() && run != null) {
-            words.addAll(Fields.words(run, problems));
+        if (wanted.isEmpty()) {
+            words.addAll(Fields.words(top.find("run"), problems));
         }
         List<String> names = plans.stream().map(Plan::name).toList();
         Set<String> chosen = new TreeSet<>();
         for (Fields.Word word : words) {
             chosen.add(word.text());
-            if (!names.contains(word.text())) {
-                problems.unknown(word.place(), "variant", word.text(), names);
-            }
+            problems.checkName(word.place(), "variant", word.text(), names);
         }
         return chosen.isEmpty()
                 ? plans

@@ -4,7 +4,6 @@ import dev.anachron.check.Measure;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.load.section.Catalogues;
-import dev.anachron.load.section.ClusterReader;
 import dev.anachron.load.section.ExpectReader;
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.section.LatencyReader;
@@ -17,6 +16,7 @@ import dev.anachron.load.yaml.JsonSchema;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Syntax.Defined;
+import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.spi.Protocol;
 import dev.anachron.text.Place;
@@ -107,11 +107,11 @@ public final class ScenarioSchema {
         for (Entry option : profile.part("options").entries()) {
             keys.add(new Key(
                     option.key(),
-                    Syntax.oneOf(ClusterReader.keysOf(option.value())),
+                    Syntax.oneOf(Tree.keysOf(option.value())),
                     "A setting of " + profile.name() + " itself."));
         }
         keys.addAll(settingsOf(profile.protocol()));
-        List<String> levels = ClusterReader.keysOf(profile.part(SystemIsolation.KEY));
+        List<String> levels = Tree.keysOf(profile.part(SystemIsolation.KEY));
         if (!levels.isEmpty()) {
             keys.add(new Key(
                     SystemIsolation.KEY,

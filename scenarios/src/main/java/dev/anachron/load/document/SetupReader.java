@@ -36,11 +36,9 @@ import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.Links;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.ScriptStep;
-import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the set-up of a variant, so everything except the scenario's head. */
@@ -59,10 +57,7 @@ public final class SetupReader {
 
     /** The set-up; null if there is a problem. There may also be problems if it is not null. */
     public @Nullable Setup setup(Mapping tree) {
-        Fields top = Fields.of(tree, "a scenario", ScenarioReader.KEYS, problems);
-        if (top == null) {
-            return null;
-        }
+        Fields top = ScenarioReader.top(tree, problems);
         long duration = top.require("duration", "10s", Quantities::positiveDuration, SimTime.NEVER);
         ClusterReader clusterReader = ClusterReader.of(top);
         int before = problems.all().size();
@@ -77,7 +72,7 @@ public final class SetupReader {
                 nodesCertain && clientsReader.complete(),
                 new TreeMap<>(),
                 shards);
-        NetworkReader networkReader = NetworkReader.of(top.find("network"), named, problems);
+        NetworkReader networkReader = new NetworkReader(top, named);
         Parties parties = named.in(networkReader.regions());
         Setup.FinalReads finalReads =
                 FinalReadsReader.read(top.find(FinalReadsReader.KEY), duration, problems);
@@ -126,8 +121,7 @@ public final class SetupReader {
         new ScriptReader(found, parties, moments, cluster, new CaptionsReader())
                 .read(top.find("script"), clients);
         for (Problem problem : found.all()) {
-            Place place = new Place(problem.file(), problem.line(), problem.column());
-            VersionsReader.report(version, place, problem.text(), problems);
+            VersionsReader.report(version, problem.place(), problem.text(), problems);
         }
     }
 
@@ -152,9 +146,6 @@ public final class SetupReader {
     }
 
     private List<Measure> measures(@Nullable Tree named) {
-        Stream<String> names = named instanceof Mapping mapping
-                ? mapping.entries().stream().map(Tree.Entry::key)
-                : Stream.empty();
-        return Measures.with(catalogues.measures(), names);
+        return Measures.with(catalogues.measures(), Tree.keysOf(named).stream());
     }
 }

@@ -2,21 +2,19 @@ package dev.anachron.load.knob;
 
 import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.yaml.Changes;
-import dev.anachron.load.yaml.Malformed;
+import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
-import dev.anachron.load.yaml.Tree.Scalar;
+import dev.anachron.load.yaml.Trees;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Setting;
 import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * way of reading, and the latency.
  */
 public final class DerivedKnobs {
-    private static final Place HERE = Place.option("a derived knob");
+    private static final Trees TREES = new Trees(Place.option("a derived knob"));
     private static final String LATENCY = "network.latency";
     private static final long MILLI = 1_000_000;
 
@@ -47,7 +45,7 @@ public final class DerivedKnobs {
         derived.fault();
         derived.reading(protocols);
         derived.latency();
-        return derived.root.with(new Entry(HERE, KnobsReader.KEY, new Items(HERE, derived.knobs)));
+        return derived.root.with(TREES.entry(KnobsReader.KEY, derived.knobs));
     }
 
     /** Adds the length of the first fault that has one. */
@@ -70,8 +68,7 @@ public final class DerivedKnobs {
     }
 
     private static String kind(Mapping fault) {
-        return fault.entries().stream()
-                .map(Entry::key)
+        return Tree.keysOf(fault).stream()
                 .filter(key -> !FaultsReader.TIMES.contains(key))
                 .findFirst()
                 .map(kind -> List.of("partition", "crash", "pause").contains(kind)
@@ -82,7 +79,7 @@ public final class DerivedKnobs {
 
     /** Adds the way of reading, unless the variants differ in it. */
     private void reading(List<Protocol> protocols) {
-        String name = at("cluster.protocol") instanceof Scalar scalar ? scalar.text() : "";
+        String name = Tree.textOf(at("cluster.protocol"));
         List<Setting> settings = protocols.stream()
                 .filter(protocol -> protocol.name().equals(name))
                 .findFirst()
@@ -92,25 +89,19 @@ public final class DerivedKnobs {
             String path = "cluster.settings." + setting.name();
             if (READING.containsKey(setting.name()) && !isVaried(path)) {
                 if (at(path) == null) {
-                    Scalar usual = new Scalar(HERE, setting.fallback());
-                    root = Changes.apply(root, new Entry(HERE, path, usual), new Problems());
+                    root = Changes.apply(
+                            root, TREES.entry(path, setting.fallback()), new Problems());
                 }
-                List<Tree> choices = new ArrayList<>();
-                setting.choices().forEach(choice -> choices.add(new Scalar(HERE, choice)));
-                offer(
-                        path,
-                        Objects.requireNonNull(READING.get(setting.name())),
-                        new Entry(HERE, "choices", new Items(HERE, choices)));
+                String label = READING.get(setting.name());
+                knobs.add(TREES.map("path", path, "label", label, "choices", setting.choices()));
             }
         }
     }
 
     private boolean isVaried(String path) {
-        return root.value("variants") instanceof Mapping variants
-                && variants.entries().stream()
-                        .anyMatch(variant -> variant.value() instanceof Mapping changes
-                                && changes.entries().stream()
-                                        .anyMatch(change -> path.startsWith(change.key())));
+        return Tree.entriesOf(root.value("variants")).stream()
+                .flatMap(variant -> Tree.keysOf(variant.value()).stream())
+                .anyMatch(path::startsWith);
     }
 
     private void latency() {
@@ -127,16 +118,7 @@ public final class DerivedKnobs {
 
     private void offer(String path, String label, long fromNanos, long toNanos) {
         String range = Quantities.durationText(fromNanos) + ".." + Quantities.durationText(toNanos);
-        offer(path, label, new Entry(HERE, "range", new Scalar(HERE, range)));
-    }
-
-    private void offer(String path, String label, Entry values) {
-        knobs.add(new Mapping(
-                HERE,
-                List.of(
-                        new Entry(HERE, "path", new Scalar(HERE, path)),
-                        new Entry(HERE, "label", new Scalar(HERE, label)),
-                        values)));
+        knobs.add(TREES.map("path", path, "label", label, "range", range));
     }
 
     /** Rounds to one significant digit, so that a scale begins with a simple number. */
@@ -162,12 +144,6 @@ public final class DerivedKnobs {
 
     /** The duration in nanoseconds; null if this is not a single duration. */
     private static @Nullable Long nanos(@Nullable Tree tree) {
-        try {
-            return tree instanceof Scalar scalar && scalar.text() != null
-                    ? Quantities.duration(scalar.text())
-                    : null;
-        } catch (Malformed e) {
-            return null;
-        }
+        return tree == null ? null : Fields.scalar(tree, Quantities::duration, new Problems());
     }
 }

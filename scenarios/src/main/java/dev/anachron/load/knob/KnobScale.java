@@ -143,17 +143,14 @@ final class KnobScale {
 
     /** Adds a value within the range. Numbers without a unit stay whole. */
     private void addInside(List<BigDecimal> values, BigDecimal value) {
-        boolean whole = value.stripTrailingZeros().scale() <= 0;
         boolean inside = value.compareTo(low.number()) > 0 && value.compareTo(high.number()) < 0;
-        if (inside && (whole || !ofWholes())) {
+        if (inside && (isWhole(value) || !ofWholes())) {
             values.add(value);
         }
     }
 
     private boolean ofWholes() {
-        return low.number().stripTrailingZeros().scale() <= 0
-                && high.number().stripTrailingZeros().scale() <= 0
-                && !low.unit().equals("%");
+        return isWhole(low.number()) && isWhole(high.number()) && !low.unit().equals("%");
     }
 
     private BigDecimal step() {

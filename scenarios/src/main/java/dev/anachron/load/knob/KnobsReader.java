@@ -196,10 +196,7 @@ public final class KnobsReader {
     }
 
     private static List<String> keys(Tree tree) {
-        if (tree instanceof Mapping mapping) {
-            return mapping.entries().stream().map(Entry::key).toList();
-        }
-        List<String> keys = new ArrayList<>();
+        List<String> keys = new ArrayList<>(Tree.keysOf(tree));
         if (tree instanceof Items items) {
             for (int i = 1; i <= items.items().size(); i++) {
                 keys.add(String.valueOf(i));

@@ -45,8 +45,7 @@ public final class MeasuredFiles {
     private Entry inline(Entry entry) {
         boolean measured = entry.key().equals(KEY) || entry.key().endsWith("." + KEY);
         Tree value = entry.value();
-        boolean named =
-                value instanceof Scalar scalar && scalar.text() != null && isName(scalar.text());
+        boolean named = isName(Tree.textOf(value));
         return new Entry(
                 entry.place(),
                 entry.key(),
@@ -63,7 +62,7 @@ public final class MeasuredFiles {
                 : tree;
     }
 
-    private static boolean isName(String text) {
+    public static boolean isName(String text) {
         return text.toLowerCase(Locale.ROOT).endsWith(SUFFIX);
     }
 

@@ -1,15 +1,11 @@
 package dev.anachron.load.measured;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.text.Resources;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Measured round-trip times between the regions of a public cloud, in milliseconds. The rows of the
@@ -22,7 +18,7 @@ public record RoundTrips(List<String> regions, List<List<BigDecimal>> millis) {
     private static final BigDecimal TWO = BigDecimal.valueOf(2);
 
     public static RoundTrips named(String name) {
-        List<List<String>> rows = text(name)
+        List<List<String>> rows = Resources.text(RoundTrips.class, name + ".csv")
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> Arrays.asList(line.split(",", -1)))
@@ -34,14 +30,6 @@ public record RoundTrips(List<String> regions, List<List<BigDecimal>> millis) {
                         .toList())
                 .toList();
         return new RoundTrips(regions, millis);
-    }
-
-    private static String text(String name) {
-        try (InputStream in = RoundTrips.class.getResourceAsStream(name + ".csv")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Half the round trip. */

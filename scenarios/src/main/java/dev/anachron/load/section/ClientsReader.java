@@ -29,19 +29,17 @@ import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Protocol.Objection;
-import dev.anachron.spi.Settings;
+import dev.anachron.spi.Spelling;
+import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 import dev.anachron.workload.probe.ProbeWorkload;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,13 +86,13 @@ public final class ClientsReader {
                     "The node that it asks for a read. Default: leader."),
             new Key(
                     "guarantee",
-                    Syntax.oneOf(words(Guarantee.values(), Guarantee::text)),
+                    Syntax.oneOf(Spelling.all(Guarantee.values())),
                     "The guarantee that its session demands of every read; causal combines the"
                             + " other two. The read carries the version that its replica must have applied."
                             + " Default: none, but causal at level session."),
             new Key(
                     "when-behind",
-                    Syntax.oneOf(words(WhenBehind.values(), WhenBehind::text)),
+                    Syntax.oneOf(Spelling.all(WhenBehind.values())),
                     "The node to ask if a replica is behind the session or too stale: another one"
                             + " by its routing, the leader, or the leader for all later reads, too. Default:"
                             + " another."),
@@ -104,7 +102,7 @@ public final class ClientsReader {
                             + " without a request. Default: never."),
             new Key(
                     "markers",
-                    Syntax.oneOf(words(Markers.values(), Markers::text)),
+                    Syntax.oneOf(Spelling.all(Markers.values())),
                     "How many markers its session keeps with several shards. Keeping only the"
                             + " last or the highest one is a mistake. Default: per-shard."),
             new Key(
@@ -231,16 +229,6 @@ public final class ClientsReader {
         for (Fields fields : clients) {
             ClientPlan plan = client(fields, parties, workloads, cluster);
             WorkloadKind kind = plan.workload();
-            if (kind != null
-                    && kind.needsLocks()
-                    && cluster != null
-                    && !Consistency.service(cluster).keepsLocks()) {
-                problems.add(
-                        fields.placeOf("workload"),
-                        "the workload '" + kind.name() + "' asks for a lock, and the protocol '"
-                                + cluster.protocol().name()
-                                + "' has none; expected protocol: lock");
-            }
             if (kind != null && cluster != null) {
                 unfit(fields, kind, plan, cluster);
             }
@@ -258,9 +246,10 @@ public final class ClientsReader {
             if (kind != null
                     && names.size() > CLIENTS_AT_MOST
                     && !FOR_GROUPS.contains(kind.name())) {
-                problems.add(
-                        fields.placeOf("workload"),
-                        "the workload '" + kind.name() + "' is for at most " + CLIENTS_AT_MOST
+                refuse(
+                        fields,
+                        kind,
+                        " is for at most " + CLIENTS_AT_MOST
                                 + " clients, and there are " + names.size() + "; expected "
                                 + String.join(" or ", FOR_GROUPS));
             }
@@ -270,49 +259,48 @@ public final class ClientsReader {
 
     /** Reports workloads that the protocol does not support. */
     private void unfit(Fields client, WorkloadKind kind, ClientPlan plan, Cluster cluster) {
+        Workload workload = kind.factory().apply(plan.workloadSettings(), 1);
+        String andProtocol = ", and the protocol '" + cluster.protocol().name() + "' ";
+        if (kind.needsLocks() && !Consistency.service(cluster).keepsLocks()) {
+            refuse(
+                    client,
+                    kind,
+                    " asks for a lock" + andProtocol + "has none; expected protocol: lock");
+        }
         boolean probe = ProbeWorkload.KIND.equals(kind);
         if (probe && !Consistency.service(cluster).leaderless()) {
-            problems.add(
-                    client.placeOf("workload"),
-                    "the workload 'probe' follows writes to the replicas of a store without a"
-                            + " leader, and the protocol '"
-                            + cluster.protocol().name() + "' has one; expected protocol: quorum");
+            refuse(
+                    client,
+                    kind,
+                    " follows writes to the replicas of a store without a leader" + andProtocol
+                            + "has one; expected protocol: quorum");
         } else if (probe) {
             probes(client, plan.settings().sees(), cluster);
         }
-        if (!kind.factory().apply(plan.workloadSettings(), 1).changes().stream()
-                .allMatch(cluster.protocol()::serves)) {
-            problems.add(
-                    client.placeOf("workload"),
-                    "the workload '" + kind.name() + "'" + notServed(cluster));
-            return;
-        }
-        boolean transactions = kind.factory().apply(plan.workloadSettings(), 1).transactions();
-        String protocol = cluster.protocol().name();
-        if (transactions != cluster.transactions()) {
-            problems.add(
-                    client.placeOf("workload"),
-                    transactions
-                            ? "the workload '" + kind.name()
-                                    + "' asks for transactions, and the protocol '" + protocol
-                                    + "' has none; expected protocol: transactions, or for a system its"
+        if (!workload.changes().stream().allMatch(cluster.protocol()::serves)) {
+            refuse(client, kind, notServed(cluster));
+        } else if (workload.transactions() != cluster.transactions()) {
+            refuse(
+                    client,
+                    kind,
+                    workload.transactions()
+                            ? " asks for transactions" + andProtocol
+                                    + "has none; expected protocol: transactions, or for a system its"
                                     + " level: settings: { isolation: serializable }"
-                            : "the workload '" + kind.name()
-                                    + "' asks for single operations, and the protocol '" + protocol
-                                    + "' takes transactions only; expected for example workload: bank");
-            return;
-        }
-        if (kind.factory().apply(plan.workloadSettings(), 1).needsSessions()) {
+                            : " asks for single operations" + andProtocol
+                                    + "takes transactions only; expected for example workload: bank");
+        } else if (workload.needsSessions()) {
             sessions(client, kind, plan.settings(), cluster);
-            return;
+        } else {
+            String objection = objection(cluster, new Demand.Conditions());
+            if (!objection.isEmpty() && workload.conditional()) {
+                refuse(client, kind, " has conditional commands: " + objection);
+            }
         }
-        String objection = objection(cluster, new Demand.Conditions());
-        if (!objection.isEmpty()
-                && kind.factory().apply(plan.workloadSettings(), 1).conditional()) {
-            problems.add(
-                    client.placeOf("workload"),
-                    "the workload '" + kind.name() + "' has conditional commands: " + objection);
-        }
+    }
+
+    private void refuse(Fields client, WorkloadKind kind, String why) {
+        problems.add(client.placeOf("workload"), "the workload '" + kind.name() + "'" + why);
     }
 
     /** The end of a message about commands that the protocol does not know. */
@@ -325,15 +313,13 @@ public final class ClientsReader {
     private void sessions(
             Fields client, WorkloadKind kind, ClientSettings settings, Cluster cluster) {
         if (!cluster.protocol().keepsSessions(cluster.settings())) {
-            problems.add(
-                    client.placeOf("workload"),
-                    "the workload '" + kind.name()
-                            + "' needs a session with a coordination service;"
+            refuse(
+                    client,
+                    kind,
+                    " needs a session with a coordination service;"
                             + " expected protocol: zab, with the setting session-timeout");
         } else if (cluster.shards().divided()) {
-            problems.add(
-                    client.placeOf("workload"),
-                    "the workload '" + kind.name() + "' needs one service; expected no shards");
+            refuse(client, kind, " needs one service; expected no shards");
         } else if (settings.levels().reads().equals(ConsistencyLevel.STRONG)) {
             problems.addUnlessLenient(
                     client.placeOf(ConsistencyKeys.KEY),
@@ -368,9 +354,7 @@ public final class ClientsReader {
                 ? "the replicas of one object are not those of another; expected no shards"
                 : objection(cluster, new Demand.Probes(sees));
         if (!objection.isEmpty()) {
-            problems.add(
-                    client.placeOf("workload"),
-                    "the workload 'probe' follows messages: " + objection);
+            refuse(client, ProbeWorkload.KIND, " follows messages: " + objection);
         }
     }
 
@@ -395,22 +379,20 @@ public final class ClientsReader {
                 timeoutNanos,
                 insistence(fields),
                 active(fields));
-        Settings workloadSettings = workload == null ? Settings.of(Map.of()) : reader.settings();
-        return new ClientPlan(settings, workload, workloadSettings);
+        return new ClientPlan(settings, workload, reader.settings());
     }
 
     /** Reads the name of a policy, or {@code { sticky-after-write: 5s }} with its duration. */
     private ReadPolicy routing(Fields fields) {
-        if (!(fields.find("routing") instanceof Tree.Mapping mapping)) {
-            return choice(
-                    fields,
+        if (!(fields.find("routing") instanceof Tree.Mapping)) {
+            return fields.read(
                     "routing",
-                    ReadPolicies.ALL.toArray(new ReadPolicy[0]),
-                    ReadPolicy::name);
+                    Names.oneOf(ReadPolicies.ALL, ReadPolicy::name),
+                    ReadPolicies.LEADER);
         }
         ReadPolicy usual = ReadPolicies.STICKY_AFTER_WRITE;
-        Fields policy = Fields.of(mapping, "'routing'", Key.names(TIMED_ROUTING), problems);
-        if (policy == null || policy.need(usual.name(), "60s") == null) {
+        Fields policy = fields.section("routing", Key.names(TIMED_ROUTING));
+        if (policy.need(usual.name(), "60s") == null) {
             return usual;
         }
         long windowNanos = policy.read(usual.name(), Quantities::positiveDuration, 0L);
@@ -418,10 +400,9 @@ public final class ClientsReader {
     }
 
     private SessionRules rules(Fields fields, @Nullable Cluster cluster, Parties parties) {
-        Guarantee guarantee = choice(fields, "guarantee", Guarantee.values(), Guarantee::text);
-        WhenBehind whenBehind =
-                choice(fields, "when-behind", WhenBehind.values(), WhenBehind::text);
-        Markers markers = choice(fields, "markers", Markers.values(), Markers::text);
+        Guarantee guarantee = choice(fields, "guarantee", Guarantee.values());
+        WhenBehind whenBehind = choice(fields, "when-behind", WhenBehind.values());
+        Markers markers = choice(fields, "markers", Markers.values());
         if (cluster != null && !Consistency.service(cluster).heedsTokens()) {
             Protocol protocol = cluster.protocol();
             unheeded(fields, "guarantee", guarantee != Guarantee.NONE, protocol);
@@ -463,8 +444,7 @@ public final class ClientsReader {
     }
 
     private Insistence insistence(Fields fields) {
-        boolean waits = fields.read("waits", Names.oneOf(List.of("true", "false")), "true")
-                .equals("true");
+        boolean waits = fields.read("waits", SettingsReader::flag, true);
         if (!waits && fields.find("rate") == null) {
             problems.add(
                     fields.placeOf("waits"),
@@ -492,7 +472,7 @@ public final class ClientsReader {
     }
 
     private static boolean isRoundRobin(Fields fields) {
-        return fields.find("sees") instanceof Tree.Scalar word && ROUND_ROBIN.equals(word.text());
+        return Tree.textOf(fields.find("sees")).equals(ROUND_ROBIN);
     }
 
     private List<String> sees(Fields fields, Parties parties) {
@@ -505,7 +485,7 @@ public final class ClientsReader {
             }
             return parties.nodes();
         }
-        if (tree == null || (tree instanceof Tree.Scalar scalar && "all".equals(scalar.text()))) {
+        if (tree == null || Tree.textOf(tree).equals("all")) {
             return parties.nodes();
         }
         List<String> seen = new ArrayList<>();
@@ -566,14 +546,8 @@ public final class ClientsReader {
                 : new Pace.Think(fields.read("think", Quantities::positiveDuration, THINK_NANOS));
     }
 
-    /** One of the values, by its text. The first value is the default. */
-    private static <T> T choice(Fields fields, String key, T[] values, Function<T, String> text) {
-        List<String> words = words(values, text);
-        String word = fields.read(key, Names.oneOf(words), words.get(0));
-        return values[words.indexOf(word)];
-    }
-
-    private static <T> List<String> words(T[] values, Function<T, String> text) {
-        return Arrays.stream(values).map(text).toList();
+    /** One of the constants, as scenarios spell it. The first one is the default. */
+    private static <E extends Enum<E>> E choice(Fields fields, String key, E[] values) {
+        return fields.read(key, Names.oneOf(List.of(values), Spelling::of), values[0]);
     }
 }

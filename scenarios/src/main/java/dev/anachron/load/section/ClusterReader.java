@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
@@ -32,7 +33,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -130,8 +130,7 @@ public final class ClusterReader {
     private ClusterReader(Fields fields) {
         this.fields = fields;
         this.problems = fields.problems();
-        Tree tree = fields.find("routers");
-        this.routers = tree == null ? new ArrayList<>() : names(tree, "'routers'");
+        this.routers = names(fields.find("routers"), "'routers'");
     }
 
     /** A reader for this section; null if there is none, which is reported. */
@@ -167,16 +166,14 @@ public final class ClusterReader {
                     .toList();
         }
         List<String> names = names(tree, "'nodes'");
-        if (tree instanceof Tree.Items items && !sizeFits(items.items().size())) {
-            problems.add(
-                    tree.place(),
-                    "a cluster of " + items.items().size() + " nodes; expected 1 to "
-                            + NODES_AT_MOST);
+        if (tree instanceof Tree.Items items
+                && (items.items().isEmpty() || items.items().size() > NODES_AT_MOST)) {
+            problems.add(tree.place(), wrongSize(items.items().size()));
         }
         return names;
     }
 
-    private List<String> names(Tree tree, String what) {
+    private List<String> names(@Nullable Tree tree, String what) {
         List<String> names = new ArrayList<>();
         for (Tree item : Fields.itemsOnly(tree, what, problems)) {
             String name = Fields.scalar(item, ClusterReader::partyName, problems);
@@ -191,8 +188,7 @@ public final class ClusterReader {
 
     /** Whether the names of objects tell their shards, which only databases with transactions heed. */
     private boolean placesByName() {
-        Tree protocol = fields.find("protocol");
-        return protocol instanceof Tree.Scalar name && "transactions".equals(name.text());
+        return Tree.textOf(fields.find("protocol")).equals("transactions");
     }
 
     /** The shards; a single one if the section has none or cannot be read. */
@@ -230,24 +226,20 @@ public final class ClusterReader {
                                     ? " or [n1, n2, n3]"
                                     : " or " + Names.list(text)));
         }
-        long count = Quantities.whole(text);
-        if (!sizeFits(count)) {
-            throw new Malformed("a cluster of " + text + " nodes; expected 1 to " + NODES_AT_MOST);
-        }
-        return (int) count;
+        return (int) Quantities.whole(text, 1, NODES_AT_MOST, () -> wrongSize(text));
     }
 
     private static long queue(String text) throws Malformed {
-        long length = Quantities.whole(text);
-        if (length < 1) {
-            throw new Malformed("a queue for " + text
-                    + " requests; expected 1 or more, or no 'queue' for any number");
-        }
-        return length;
+        return Quantities.whole(
+                text,
+                1,
+                Long.MAX_VALUE,
+                () -> "a queue for " + text
+                        + " requests; expected 1 or more, or no 'queue' for any number");
     }
 
-    private static boolean sizeFits(long size) {
-        return size >= 1 && size <= NODES_AT_MOST;
+    private static String wrongSize(Object size) {
+        return "a cluster of " + size + " nodes; expected 1 to " + NODES_AT_MOST;
     }
 
     /** The cluster; null if its protocol cannot be read. */
@@ -257,12 +249,12 @@ public final class ClusterReader {
         MessageTypes types = protocol == null
                 ? MessageTypes.unknown(problems)
                 : MessageTypes.of(protocol, problems);
-        Fields disk = Fields.ofOptional(fields.find("disk"), "'disk'", Key.names(DISK), problems);
+        Fields disk = fields.section("disk", Key.names(DISK));
         Work work = new Work(
                 handlerTime(),
                 handlerTimes(types),
-                diskWrite(disk),
-                flushEvery(disk),
+                new LatencyReader(problems).read(disk.find("write"), DISK_WRITE),
+                disk.read("sync", ClusterReader::sync, 0L),
                 fields.read("queue", ClusterReader::queue, 0L),
                 fields.read(ON_EXCEPTION, Names.oneOf(AFTER_EXCEPTION), "stop").equals("crash"));
         Settings settings = protocol == null ? null : settings(protocol, parties);
@@ -282,13 +274,16 @@ public final class ClusterReader {
                                 parties,
                                 tree -> protocol(tree, protocols, parties.shards()),
                                 problems)
-                        .read(fields.find(VERSIONS), protocol));
+                        .read(
+                                fields.section(VERSIONS, Tree.keysOf(fields.find(VERSIONS))),
+                                protocol));
         if (parties.certain()) {
             for (Objection objection : objections(cluster)) {
                 problems.add(
                         objection.setting().equals(Objection.NODES)
                                 ? fields.placeOf(cluster.shards().divided() ? "shards" : "nodes")
-                                : placeOfSetting(objection.setting()),
+                                : placeOfSetting(
+                                        fields.mapping(), objection, fields.placeOf("settings")),
                         objection.expected());
             }
             VersionsReader.objections(cluster, fields.find(VERSIONS), problems);
@@ -304,11 +299,7 @@ public final class ClusterReader {
         return tree == null ? null : protocol(tree, protocols, shards);
     }
 
-    private @Nullable Protocol protocol(
-            @Nullable Tree tree, List<Protocol> protocols, Shards shards) {
-        if (tree == null) {
-            return null;
-        }
+    private @Nullable Protocol protocol(Tree tree, List<Protocol> protocols, Shards shards) {
         List<String> names = protocols.stream().map(Protocol::name).toList();
         String name = Fields.scalar(tree, text -> text, problems);
         if (name != null && !names.contains(name)) {
@@ -341,9 +332,8 @@ public final class ClusterReader {
         List<Objection> all = new ArrayList<>();
         for (Shard shard : shards.all()) {
             int nodes = shard.nodes().size();
-            String size = (shards.divided() ? "a shard of " : "a cluster of ") + nodes
-                    + (nodes == 1 ? " node" : " nodes") + " for protocol '" + protocol.name()
-                    + "'; ";
+            String size = (shards.divided() ? "a shard of " : "a cluster of ")
+                    + Counts.of(nodes, "node") + " for protocol '" + protocol.name() + "'; ";
             for (Objection one : protocol.objections(cluster.deployment(shard), new Demand.Run())) {
                 all.add(
                         one.setting().equals(Objection.NODES)
@@ -354,11 +344,13 @@ public final class ClusterReader {
         return all;
     }
 
-    private Place placeOfSetting(String name) {
-        Tree.Entry given = fields.find("settings") instanceof Tree.Mapping settings
-                ? settings.find(name)
+    /** The place of the setting that an objection is about, if a cluster or a version has it. */
+    static Place placeOfSetting(Tree owner, Objection objection, Place otherwise) {
+        Tree.Entry given = owner instanceof Tree.Mapping keys
+                        && keys.value("settings") instanceof Tree.Mapping settings
+                ? settings.find(objection.setting())
                 : null;
-        return given == null ? fields.placeOf("settings") : given.place();
+        return given == null ? otherwise : given.place();
     }
 
     private @Nullable Settings settings(Protocol protocol, Parties parties) {
@@ -375,11 +367,8 @@ public final class ClusterReader {
         Map<NodeId, ClockError> clocks = new LinkedHashMap<>();
         Tree tree = fields.find("clocks");
         List<String> known = new ArrayList<>(List.of(EVERY_NODE));
-        known.addAll(parties.certain() ? parties.nodes() : keysOf(tree));
-        Fields byNode = Fields.ofOptional(tree, "'clocks'", known, problems);
-        if (byNode == null) {
-            return clocks;
-        }
+        known.addAll(parties.certain() ? parties.nodes() : Tree.keysOf(tree));
+        Fields byNode = fields.section("clocks", known);
         Tree.Entry every = byNode.mapping().find(EVERY_NODE);
         ClockError common =
                 every == null ? ClockError.NONE : clock(every, ClockError.NONE, moments);
@@ -412,12 +401,6 @@ public final class ClusterReader {
                 clock.read("uncertainty", Quantities::duration, common.uncertaintyNanos()));
     }
 
-    public static List<String> keysOf(@Nullable Tree tree) {
-        return tree instanceof Tree.Mapping mapping
-                ? mapping.entries().stream().map(Tree.Entry::key).toList()
-                : List.of();
-    }
-
     /** The time for handling a message, the only latency that may be 0. */
     private Latency handlerTime() {
         Tree tree = fields.find("handler-time");
@@ -425,31 +408,12 @@ public final class ClusterReader {
             return Latency.constant(
                     fields.read("handler-time", Quantities::duration, HANDLER_NANOS));
         }
-        Latency usual = Latency.constant(HANDLER_NANOS);
-        return tree == null ? usual : new LatencyReader(problems).read(tree, usual);
+        return new LatencyReader(problems).read(tree, Latency.constant(HANDLER_NANOS));
     }
 
     private SortedMap<String, Latency> handlerTimes(MessageTypes types) {
-        SortedMap<String, Latency> times = new TreeMap<>();
-        Tree tree = fields.find("handler-times");
-        Fields byType = Fields.ofOptional(tree, "'handler-times'", keysOf(tree), problems);
-        if (byType != null) {
-            LatencyReader reader = new LatencyReader(problems);
-            for (Tree.Entry entry : byType.mapping().entries()) {
-                types.check(entry.place(), entry.key());
-                times.put(entry.key(), reader.read(entry.value(), Latency.constant(HANDLER_NANOS)));
-            }
-        }
-        return times;
-    }
-
-    private Latency diskWrite(@Nullable Fields disk) {
-        Tree write = disk == null ? null : disk.find("write");
-        return write == null ? DISK_WRITE : new LatencyReader(problems).read(write, DISK_WRITE);
-    }
-
-    private static long flushEvery(@Nullable Fields disk) {
-        return disk == null ? 0 : disk.read("sync", ClusterReader::sync, 0L);
+        Fields byType = fields.section("handler-times", Tree.keysOf(fields.find("handler-times")));
+        return types.latencies(byType.mapping().entries(), Latency.constant(HANDLER_NANOS));
     }
 
     private static long sync(String text) throws Malformed {
@@ -462,5 +426,9 @@ public final class ClusterReader {
                     + " 200ms");
         }
         return Quantities.positiveDuration(text);
+    }
+
+    public static List<String> keysOf(@Nullable Tree tree) {
+        return Tree.keysOf(tree);
     }
 }

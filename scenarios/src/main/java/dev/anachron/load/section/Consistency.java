@@ -50,8 +50,7 @@ public final class Consistency {
         List<ConsistencyLevel> writes = service.writes();
         Tree tree = client.find(ConsistencyKeys.KEY);
         if (tree instanceof Tree.Mapping) {
-            Fields both = Fields.ofOptional(
-                    tree, "'consistency'", ConsistencyKeys.KEYS, client.problems());
+            Fields both = client.section(ConsistencyKeys.KEY, ConsistencyKeys.KEYS);
             return new Levels(
                     reader.read(both, ConsistencyKeys.READS, reads),
                     reader.read(both, ConsistencyKeys.WRITES, writes));
@@ -78,15 +77,9 @@ public final class Consistency {
         return cluster.service(cluster.shards().all().get(0));
     }
 
-    private ConsistencyLevel read(
-            @Nullable Fields fields, String key, List<ConsistencyLevel> offered) {
-        ConsistencyLevel usual = offered.get(0);
-        if (fields == null) {
-            return usual;
-        }
-        List<String> words = offered.stream().map(ConsistencyLevel::text).toList();
+    private ConsistencyLevel read(Fields fields, String key, List<ConsistencyLevel> offered) {
         ConsistencyLevel level =
-                new ConsistencyLevel(fields.read(key, Names.oneOf(words), usual.text()));
+                fields.read(key, Names.oneOf(offered, ConsistencyLevel::text), offered.get(0));
         asked.stream()
                 .flatMap(node -> cluster
                         .protocol()

@@ -8,8 +8,8 @@ import dev.anachron.fault.Filter;
 import dev.anachron.fault.Trigger;
 import dev.anachron.fault.process.Upgrade;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Key;
-import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
@@ -84,6 +84,10 @@ public final class FaultsReader {
     private static final String ON = "on";
     private static final String TO = "to";
     private static final long SHORTEST_INTERVAL = SimTime.MILLI;
+    private static final Format<Long> TERM =
+            Quantities.atLeast(0, "is negative; expected a term of 0 or more");
+    private static final Format<Long> NUMBER =
+            Quantities.atLeast(1, "is no message's number; expected 1 or more, as in the trace");
     private static final Settings NONE = Settings.of(Map.of());
 
     private final Problems problems;
@@ -116,15 +120,16 @@ public final class FaultsReader {
     }
 
     public List<PlannedFault> read(@Nullable Tree tree, List<FaultKind> kinds) {
-        List<String> keys = keys(kinds);
+        List<String> names = kinds.stream().map(FaultKind::name).toList();
+        List<String> keys = Stream.concat(TIMES.stream(), names.stream()).toList();
         List<PlannedFault> faults = new ArrayList<>();
         for (Tree item : Fields.itemsOnly(tree, "'faults'", problems)) {
-            if (item instanceof Tree.Scalar scalar && "none".equals(scalar.text())) {
+            if (Tree.textOf(item).equals("none")) {
                 continue; // the item was removed by its number, and the others keep theirs
             }
             Fields fields = Fields.of(explained(item, kinds, keys), "a fault", keys, problems);
             if (fields != null) {
-                PlannedFault fault = fault(fields, kinds);
+                PlannedFault fault = fault(fields, kinds, names);
                 if (fault != null) {
                     captions.read(fields, fault.atNanos(), Caption.NO_STEP);
                     faults.add(fault);
@@ -200,12 +205,7 @@ public final class FaultsReader {
         return null;
     }
 
-    private static List<String> keys(List<FaultKind> kinds) {
-        return Stream.concat(TIMES.stream(), kinds.stream().map(FaultKind::name))
-                .toList();
-    }
-
-    private @Nullable PlannedFault fault(Fields fields, List<FaultKind> kinds) {
+    private @Nullable PlannedFault fault(Fields fields, List<FaultKind> kinds, List<String> names) {
         boolean waits = fields.find(WHEN) != null;
         long at = waits && fields.find("at") == null ? 0 : moments.at(fields);
         long length = length(fields, at);
@@ -214,16 +214,16 @@ public final class FaultsReader {
         targets = new TargetsReader(problems, parties, waits);
         Trigger until = triggers.read(fields, UNTIL, targets);
         refuseFixedTimes(fields);
-        FaultKind kind = kind(fields, kinds);
-        if (kind == null) {
+        Tree.Entry given = fields.exactlyOne(names, "a fault has one kind");
+        if (given == null) {
             return null;
         }
+        FaultKind kind = kinds.get(names.indexOf(given.key()));
         if (!kind.lasting()) {
             refuseLength(fields, "'" + kind.name() + "'");
         }
         int before = problems.all().size();
-        Tree tree = fields.find(kind.name());
-        Arguments arguments = tree == null ? null : arguments(kind, tree);
+        Arguments arguments = arguments(kind, given.value());
         if (arguments == null || problems.all().size() > before) {
             return null;
         }
@@ -283,30 +283,6 @@ public final class FaultsReader {
         return every;
     }
 
-    private @Nullable FaultKind kind(Fields fields, List<FaultKind> kinds) {
-        List<FaultKind> given = new ArrayList<>(1);
-        for (Tree.Entry entry : fields.mapping().entries()) {
-            if (!entry.value().isNothing() && !TIMES.contains(entry.key())) {
-                kinds.stream()
-                        .filter(kind -> kind.name().equals(entry.key()))
-                        .findFirst()
-                        .ifPresent(given::add);
-            }
-        }
-        if (given.size() == 1) {
-            return given.get(0);
-        }
-        List<String> keys = keys(kinds);
-        // A misspelt kind was already reported as an unknown key.
-        if (fields.mapping().entries().stream().allMatch(e -> keys.contains(e.key()))) {
-            problems.add(
-                    fields.place(),
-                    "a fault has one kind, not " + given.size() + "; expected one of "
-                            + String.join(", ", keys.subList(TIMES.size(), keys.size())));
-        }
-        return null;
-    }
-
     private @Nullable Fault made(FaultKind kind, Arguments arguments, Place place) {
         try {
             return kind.factory().apply(arguments);
@@ -336,10 +312,7 @@ public final class FaultsReader {
             }
             return settings(kind, tree, targets::parties);
         }
-        Fields nothing = Fields.ofOptional(null, "", List.of(), problems);
-        return nothing == null
-                ? null
-                : Arguments.on(targets.parties(tree), reader(kind).read(nothing));
+        return Arguments.on(targets.parties(tree), reader(kind).read(Fields.none(problems)));
     }
 
     private @Nullable Arguments addOrRemove(FaultKind kind, Tree tree) {
@@ -349,13 +322,10 @@ public final class FaultsReader {
         }
         List<List<String>> groups = new ArrayList<>();
         for (String word : ADD_OR_REMOVE) {
-            Tree given = fields.find(word);
-            groups.add(given == null ? List.of() : targets.nodes(given));
+            groups.add(targets.nodes(fields.find(word)));
         }
-        boolean known = fields.mapping().entries().stream()
-                .allMatch(entry -> ADD_OR_REMOVE.contains(entry.key()));
-        if (known && (fields.find("add") == null) == (fields.find("remove") == null)) {
-            problems.add(
+        if ((fields.find("add") == null) == (fields.find("remove") == null)) {
+            fields.missing(
                     tree.place(),
                     "'" + kind.name() + "' does one thing; expected either 'add' or 'remove'");
         }
@@ -393,7 +363,7 @@ public final class FaultsReader {
         }
         Tree to = fields.find(TO);
         List<String> whose = targets.nodes(on);
-        List<String> whom = to == null ? List.of() : targets.parties(to);
+        List<String> whom = targets.parties(to);
         if (to != null && whose.size() == 1 && whom.equals(whose)) {
             problems.add(
                     to.place(),
@@ -416,12 +386,10 @@ public final class FaultsReader {
                 from == null ? parties.all() : targets.parties(from),
                 to == null ? parties.all() : targets.parties(to),
                 types == null ? List.of() : types(types),
-                term(fields),
-                fields.find("key") == null ? null : fields.read("key", String::strip, ""),
-                fields.find("number") == null
-                        ? null
-                        : fields.read("number", FaultsReader::number, 0L),
-                except(fields.find("except")));
+                fields.optional("term", TERM),
+                fields.optional("key", String::strip),
+                fields.optional("number", NUMBER),
+                Fields.scalars(fields.find("except"), NUMBER, problems));
         return Arguments.messages(filter, reader.read(fields));
     }
 
@@ -461,37 +429,5 @@ public final class FaultsReader {
             types.add(word.text());
         }
         return types;
-    }
-
-    private List<Long> except(@Nullable Tree tree) {
-        List<Long> numbers = new ArrayList<>();
-        for (Tree item : tree == null ? List.<Tree>of() : Fields.items(tree)) {
-            Long number = Fields.scalar(item, FaultsReader::number, problems);
-            if (number != null) {
-                numbers.add(number);
-            }
-        }
-        return numbers;
-    }
-
-    private static @Nullable Long term(Fields fields) {
-        return fields.find("term") == null ? null : fields.read("term", FaultsReader::term, 0L);
-    }
-
-    private static long term(String text) throws Malformed {
-        long term = Quantities.whole(text);
-        if (term < 0) {
-            throw new Malformed(Text.quoted(text) + " is negative; expected a term of 0 or more");
-        }
-        return term;
-    }
-
-    private static long number(String text) throws Malformed {
-        long number = Quantities.whole(text);
-        if (number < 1) {
-            throw new Malformed(Text.quoted(text)
-                    + " is no message's number; expected 1 or more, as in the trace");
-        }
-        return number;
     }
 }

@@ -15,10 +15,9 @@ import dev.anachron.load.yaml.Syntax.Defined;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.spi.Settings;
-
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Reads {@code 2ms}, {@code uniform: 1ms..3ms}, {@code { lognormal: { median: 2ms, p99: 9ms } }}. */
 public final class LatencyReader {
@@ -80,40 +79,28 @@ public final class LatencyReader {
         this.problems = problems;
     }
 
-    /** The latency; the stopgap if it cannot be read, which is reported. */
-    public Latency read(Tree tree, Latency stopgap) {
-        if (tree instanceof Tree.Scalar scalar && scalar.text() != null) {
-            String text = scalar.text();
-            boolean file = text.toLowerCase(Locale.ROOT).endsWith(".csv");
-            if (file || text.contains("..")) {
-                problems.add(
-                        tree.place(),
-                        Text.quoted(text) + " is no single duration; expected { "
-                                + (file ? "empirical: " : "uniform: ") + text + " }");
-                return stopgap;
-            }
+    /** The latency; the stopgap if there is none, or if it cannot be read, which is reported. */
+    public Latency read(@Nullable Tree tree, Latency stopgap) {
+        if (tree == null) {
+            return stopgap;
+        }
+        String text = Tree.textOf(tree);
+        boolean file = MeasuredFiles.isName(text);
+        if (file || text.contains("..")) {
+            problems.add(
+                    tree.place(),
+                    Text.quoted(text) + " is no single duration; expected { "
+                            + (file ? "empirical: " : "uniform: ") + text + " }");
+            return stopgap;
         }
         if (tree instanceof Tree.Scalar) {
             Long nanos = Fields.scalar(tree, Quantities::positiveDuration, problems);
             return nanos == null ? stopgap : Latency.constant(nanos);
         }
         Fields fields = Fields.of(tree, "a latency", FORMS, problems);
-        if (fields == null) {
-            return stopgap;
-        }
-        List<String> given =
-                FORMS.stream().filter(form -> fields.find(form) != null).toList();
-        if (given.size() != 1) {
-            if (fields.mapping().entries().stream().allMatch(e -> FORMS.contains(e.key()))) {
-                problems.add(
-                        tree.place(),
-                        "a latency has one form, not " + given.size() + "; expected one of "
-                                + String.join(", ", FORMS));
-            }
-            return stopgap;
-        }
-        Tree value = fields.find(given.get(0));
-        return value == null ? stopgap : form(given.get(0), value, stopgap);
+        Tree.Entry given =
+                fields == null ? null : fields.exactlyOne(FORMS, "a latency has one form");
+        return given == null ? stopgap : form(given.key(), given.value(), stopgap);
     }
 
     private Latency form(String form, Tree value, Latency stopgap) {
@@ -225,11 +212,7 @@ public final class LatencyReader {
     }
 
     private Latency fit(Tree value, Latency stopgap) {
-        String name = Fields.scalar(value, text -> text, problems);
-        if (name != null && !Fits.NAMES.contains(name)) {
-            problems.unknown(value.place(), "fit", name, Fits.NAMES);
-            return stopgap;
-        }
+        String name = Fields.name(value, "fit", Fits.NAMES, problems);
         return name == null ? stopgap : Fits.named(name);
     }
 
@@ -251,10 +234,8 @@ public final class LatencyReader {
 
     private Latency empirical(Tree value, Latency stopgap) {
         if (!(value instanceof Tree.Items items)) {
-            problems.add(
-                    value.place(),
-                    "'empirical' is " + value.kind()
-                            + "; expected a list of durations or a .csv file beside the scenario");
+            problems.wrongKind(
+                    value, "'empirical'", "a list of durations or a .csv file beside the scenario");
             return stopgap;
         }
         int size = items.items().size();
@@ -264,13 +245,7 @@ public final class LatencyReader {
                     size + " measured values; expected 1 to " + MeasuredFiles.VALUES_AT_MOST);
             return stopgap;
         }
-        List<Long> values = new ArrayList<>();
-        for (Tree item : items.items()) {
-            Long nanos = Fields.scalar(item, Quantities::positiveDuration, problems);
-            if (nanos != null) {
-                values.add(nanos);
-            }
-        }
+        List<Long> values = Fields.scalars(value, Quantities::positiveDuration, problems);
         return values.size() == size ? Latency.empirical(values) : stopgap;
     }
 

@@ -8,6 +8,7 @@ import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Reads {@code n1->n2} for one direction, {@code n1-n2} for both. */
 final class LinkNames {
@@ -24,6 +25,8 @@ final class LinkNames {
      */
     private final boolean certain;
 
+    private final List<Topology.Link> given = new ArrayList<>();
+
     LinkNames(Problems problems, String what, List<String> known, boolean certain) {
         this.problems = problems;
         this.what = what;
@@ -37,6 +40,19 @@ final class LinkNames {
         List<Topology.Link> links() {
             Topology.Link link = new Topology.Link(new NodeId(from), new NodeId(to));
             return bothWays ? List.of(link, link.reversed()) : List.of(link);
+        }
+    }
+
+    /** Passes on each direction of a link, and reports those that this reader has read before. */
+    void eachLink(Place place, String text, Consumer<Topology.Link> action) {
+        for (Ends ends : read(place, text)) {
+            for (Topology.Link link : ends.links()) {
+                if (given.contains(link)) {
+                    problems.add(place, "the link " + link + " is given twice");
+                }
+                given.add(link);
+                action.accept(link);
+            }
         }
     }
 

@@ -8,7 +8,6 @@ import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the commands of a script that concern several logs. */
@@ -21,21 +20,18 @@ final class LogRequestReader {
 
     static @Nullable LogRequest read(String function, Tree argument, Problems problems) {
         if (function.equals(LIST)) {
-            return new LogRequest.ListOffsets(Fields.items(argument).stream()
-                    .flatMap(item -> Stream.ofNullable(Fields.scalar(item, Names::key, problems)))
-                    .toList());
+            return new LogRequest.ListOffsets(Fields.scalars(argument, Names::key, problems));
         }
         if (!(argument instanceof Tree.Mapping mapping)) {
-            problems.add(
-                    argument.place(),
-                    "'" + function + "' is " + argument.kind()
-                            + "; expected logs with their offsets, for example { x: 0 }");
+            problems.wrongKind(
+                    argument,
+                    "'" + function + "'",
+                    "logs with their offsets, for example { x: 0 }");
             return null;
         }
         SortedMap<String, Long> offsets = new TreeMap<>();
         for (Tree.Entry entry : mapping.entries()) {
-            String key = Fields.scalar(
-                    new Tree.Scalar(entry.place(), entry.key()), Names::key, problems);
+            String key = Fields.key(entry, Names::key, problems);
             Long offset = Fields.scalar(entry.value(), Quantities::whole, problems);
             if (key != null && offset != null) {
                 offsets.put(key, offset);

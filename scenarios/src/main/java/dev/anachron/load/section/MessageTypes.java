@@ -1,8 +1,10 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Latency;
 import dev.anachron.client.Client;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Text;
+import dev.anachron.load.yaml.Tree;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
@@ -13,6 +15,8 @@ import dev.anachron.text.Place;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The types of messages and timers that a scenario may name. */
@@ -76,6 +80,16 @@ public final class MessageTypes {
 
     public static MessageTypes unknown(Problems problems) {
         return new MessageTypes(problems, List.of(), List.of());
+    }
+
+    /** Reads a latency for each type of message. */
+    SortedMap<String, Latency> latencies(List<Tree.Entry> byType, Latency stopgap) {
+        SortedMap<String, Latency> latencies = new TreeMap<>();
+        for (Tree.Entry entry : byType) {
+            check(entry.place(), entry.key());
+            latencies.put(entry.key(), new LatencyReader(problems).read(entry.value(), stopgap));
+        }
+        return latencies;
     }
 
     /** Reports a type that no message has. */

@@ -13,7 +13,6 @@ import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.network.Topology;
 import dev.anachron.scenario.Setup.Links;
 import dev.anachron.scenario.Setup.Quality;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,27 +81,19 @@ public final class NetworkReader {
 
     private final Problems problems;
     private final Parties parties;
-    /** The section; null if it cannot be read. */
-    private final @Nullable Fields fields;
-
+    private final Fields fields;
     private final RegionsReader regions;
 
-    private NetworkReader(Problems problems, Parties parties, @Nullable Fields fields) {
-        this.problems = problems;
+    public NetworkReader(Fields top, Parties parties) {
+        this.problems = top.problems();
         this.parties = parties;
-        this.fields = fields;
-        this.regions = new RegionsReader(
-                problems, parties, fields == null ? null : fields.find("regions"));
-    }
-
-    public static NetworkReader of(@Nullable Tree tree, Parties parties, Problems problems) {
-        Fields fields = Fields.ofOptional(tree, "'network'", KEYS, problems);
-        return new NetworkReader(problems, parties, fields);
+        this.fields = top.section("network", KEYS);
+        this.regions = new RegionsReader(problems, parties, fields.find("regions"));
     }
 
     /** The parties in each region. They are needed before the rest of the section is read. */
     public SortedMap<String, List<String>> regions() {
-        return regions.read();
+        return regions.regions();
     }
 
     /**
@@ -111,12 +102,7 @@ public final class NetworkReader {
      * @param inOrder whether links keep the order of messages by default
      */
     public Links read(MessageTypes messageTypes, boolean inOrder) {
-        if (fields == null) {
-            return new Links(new Topology(STANDARD, Map.of(), inOrder), 0);
-        }
-        Tree latency = fields.find("latency");
-        Latency standard =
-                latency == null ? STANDARD : new LatencyReader(problems).read(latency, STANDARD);
+        Latency standard = new LatencyReader(problems).read(fields.find("latency"), STANDARD);
         double loss = fields.share("loss", Quantities::probability, 0.0);
         Single single = new Single(loss, messageTypes, types(fields, messageTypes));
         single.latencies.putAll(regions.between(fields.find("between")));
@@ -166,8 +152,8 @@ public final class NetworkReader {
 
     private void links(@Nullable Tree tree, Single single) {
         LinkNames names = new LinkNames(problems, "party", parties.all(), parties.certain());
-        List<Topology.Link> given = new ArrayList<>();
-        for (Entry entry : entries(tree, "links", "{ n1->n2: 20ms }")) {
+        for (Entry entry :
+                Fields.entries(tree, "'links'", "a map such as { n1->n2: 20ms }", problems)) {
             Tree value = entry.value();
             Fields link = value instanceof Tree.Mapping && !isLatency(value)
                     ? Fields.of(value, "a link", LINK_KEYS, problems)
@@ -175,28 +161,20 @@ public final class NetworkReader {
             Latency latency = link == null
                     ? new LatencyReader(problems).read(value, STANDARD)
                     : latency(link);
-            for (LinkNames.Ends ends : names.read(entry.place(), entry.key())) {
-                for (Topology.Link name : ends.links()) {
-                    if (given.contains(name)) {
-                        problems.add(entry.place(), "the link " + name + " is given twice");
-                    }
-                    given.add(name);
-                    if (latency != null) {
-                        single.latencies.put(name, latency);
-                    }
-                    if (link != null) {
-                        describe(name, link, single);
-                    }
+            names.eachLink(entry.place(), entry.key(), name -> {
+                if (latency != null) {
+                    single.latencies.put(name, latency);
                 }
-            }
+                if (link != null) {
+                    describe(name, link, single);
+                }
+            });
         }
     }
 
     /** Whether a map is a latency, not a link's settings. */
     private static boolean isLatency(Tree value) {
-        return value instanceof Tree.Mapping mapping
-                && mapping.entries().stream()
-                        .anyMatch(entry -> LatencyReader.FORMS.contains(entry.key()));
+        return Tree.keysOf(value).stream().anyMatch(LatencyReader.FORMS::contains);
     }
 
     private @Nullable Latency latency(Fields link) {
@@ -226,23 +204,8 @@ public final class NetworkReader {
     }
 
     private Map<String, Latency> types(Fields of, MessageTypes messageTypes) {
-        Map<String, Latency> types = new TreeMap<>();
-        for (Entry entry : entries(of.find("types"), "types", "{ AppendEntries: 5ms }")) {
-            messageTypes.check(entry.place(), entry.key());
-            types.put(entry.key(), new LatencyReader(problems).read(entry.value(), STANDARD));
-        }
-        return types;
-    }
-
-    private List<Entry> entries(@Nullable Tree tree, String key, String example) {
-        if (tree instanceof Tree.Mapping mapping) {
-            return mapping.entries();
-        }
-        if (tree != null) {
-            problems.add(
-                    tree.place(),
-                    "'" + key + "' is " + tree.kind() + "; expected a map such as " + example);
-        }
-        return List.of();
+        List<Entry> byType = Fields.entries(
+                of.find("types"), "'types'", "a map such as { AppendEntries: 5ms }", problems);
+        return messageTypes.latencies(byType, STANDARD);
     }
 }

@@ -57,11 +57,10 @@ final class PartitionReader {
     }
 
     private @Nullable Arguments shape(Tree tree) {
-        List<Fields.Word> words = Fields.words(tree, problems);
-        if (words.isEmpty()) {
+        String shape = Fields.scalar(tree, text -> text, problems);
+        if (shape == null) {
             return null;
         }
-        String shape = words.get(0).text();
         if (!Shaped.SHAPES.contains(shape)) {
             problems.add(
                     tree.place(),
@@ -98,14 +97,7 @@ final class PartitionReader {
         LinkNames names = new LinkNames(problems, "party", parties.all(), parties.certain());
         List<Topology.Link> links = new ArrayList<>();
         for (Fields.Word word : Fields.words(given, problems)) {
-            for (LinkNames.Ends ends : names.read(word.place(), word.text())) {
-                for (Topology.Link link : ends.links()) {
-                    if (links.contains(link)) {
-                        problems.add(word.place(), "the link " + link + " is given twice");
-                    }
-                    links.add(link);
-                }
-            }
+            names.eachLink(word.place(), word.text(), links::add);
         }
         if (given instanceof Tree.Items items && items.items().isEmpty()) {
             problems.add(given.place(), "no link is named here; expected at least one");

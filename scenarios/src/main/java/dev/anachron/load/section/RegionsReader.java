@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code regions:} and {@code between:} of a network. */
@@ -28,39 +28,29 @@ final class RegionsReader {
     private final Problems problems;
     private final Parties parties;
     private final @Nullable Tree tree;
-    private @Nullable SortedMap<String, List<String>> regions;
+    private final SortedMap<String, List<String>> regions;
 
     RegionsReader(Problems problems, Parties parties, @Nullable Tree tree) {
         this.problems = problems;
         this.parties = parties;
         this.tree = tree;
+        this.regions = read();
     }
 
     /** The direction from one region to another. */
     private record Way(String from, String to) {}
 
-    SortedMap<String, List<String>> read() {
-        SortedMap<String, List<String>> known = regions;
-        if (known == null) {
-            known = regions();
-            regions = known;
-        }
-        return known;
+    SortedMap<String, List<String>> regions() {
+        return regions;
     }
 
-    private SortedMap<String, List<String>> regions() {
+    private SortedMap<String, List<String>> read() {
         SortedMap<String, List<String>> read = new TreeMap<>();
-        if (tree != null && !(tree instanceof Tree.Mapping)) {
-            problems.add(
-                    tree.place(),
-                    "'regions' is " + tree.kind()
-                            + "; expected a map such as { eu: [n1, n2], us: [n3] }");
-        }
         Set<String> placed = new TreeSet<>();
-        List<Entry> entries =
-                tree instanceof Tree.Mapping mapping ? mapping.entries() : new ArrayList<>();
+        List<Entry> entries = Fields.entries(
+                tree, "'regions'", "a map such as { eu: [n1, n2], us: [n3] }", problems);
         for (Entry entry : entries) {
-            Fields.scalar(new Tree.Scalar(entry.place(), entry.key()), Names::title, problems);
+            Fields.key(entry, Names::title, problems);
             List<String> here = new ArrayList<>();
             for (Fields.Word word : Fields.words(entry.value(), problems)) {
                 List<String> members = parties.members(word.text());
@@ -87,17 +77,13 @@ final class RegionsReader {
 
     /** The latency between parties in different regions. */
     Map<Topology.Link, Latency> between(@Nullable Tree given) {
-        if (given == null) {
-            return Map.of();
-        }
-        if (!haveRegions("between", given)) {
+        if (given == null || !haveRegions("between", given)) {
             return Map.of();
         }
         Map<Way, Latency> ways =
                 given instanceof Tree.Mapping mapping ? pairs(mapping) : preset(given);
         Map<Topology.Link, Latency> links = new LinkedHashMap<>();
-        ways.forEach((way, latency) -> Topology.links(there(way.from()), there(way.to()))
-                .forEach(link -> links.put(link, latency)));
+        ways.forEach((way, latency) -> links(way).forEach(link -> links.put(link, latency)));
         return links;
     }
 
@@ -120,30 +106,36 @@ final class RegionsReader {
     }
 
     private List<Topology.Link> leavingARegion() {
-        List<String> names = List.copyOf(read().keySet());
-        return names.stream()
-                .flatMap(from -> names.stream()
+        return allWays().flatMap(way -> links(way).stream()).toList();
+    }
+
+    private Stream<Way> allWays() {
+        return regions.keySet().stream()
+                .flatMap(from -> regions.keySet().stream()
                         .filter(to -> !to.equals(from))
-                        .flatMap(to -> Topology.links(there(from), there(to)).stream()))
-                .toList();
+                        .map(to -> new Way(from, to)));
+    }
+
+    private List<Topology.Link> links(Way way) {
+        return Topology.links(there(way.from()), there(way.to()));
     }
 
     private boolean haveRegions(String key, Tree given) {
-        if (read().isEmpty()) {
+        if (regions.isEmpty()) {
             problems.add(
                     given.place(),
                     "'" + key + "' needs regions; expected for example"
                             + " regions: { eu: [n1, n2], us: [n3] }");
         }
-        return !read().isEmpty();
+        return !regions.isEmpty();
     }
 
     private List<NodeId> there(String region) {
-        return Parties.ids(read().getOrDefault(region, List.of()));
+        return Parties.ids(regions.getOrDefault(region, List.of()));
     }
 
     private Map<Way, Latency> pairs(Tree.Mapping given) {
-        List<String> names = List.copyOf(read().keySet());
+        List<String> names = List.copyOf(regions.keySet());
         LinkNames reader = new LinkNames(problems, "region", names, true);
         Map<Way, Latency> ways = new LinkedHashMap<>();
         int before = problems.all().size();
@@ -157,21 +149,15 @@ final class RegionsReader {
             }
         }
         if (problems.all().size() == before) {
-            missing(names, ways)
+            allWays()
+                    .filter(way -> !ways.containsKey(way))
+                    .findFirst()
                     .ifPresent(way -> problems.add(
                             given.place(),
                             "nothing is said of the way from '" + way.from() + "' to '" + way.to()
                                     + "'; expected every pair of regions"));
         }
         return ways;
-    }
-
-    private static Optional<Way> missing(List<String> names, Map<Way, Latency> ways) {
-        return names.stream()
-                .flatMap(from ->
-                        names.stream().filter(to -> !to.equals(from)).map(to -> new Way(from, to)))
-                .filter(way -> !ways.containsKey(way))
-                .findFirst();
     }
 
     private void put(Map<Way, Latency> ways, Way way, Latency latency, Place place) {
@@ -183,22 +169,17 @@ final class RegionsReader {
     }
 
     private Map<Way, Latency> preset(Tree given) {
-        String name = Fields.scalar(given, text -> text, problems);
+        String name = Fields.name(given, "set of round trips", RoundTrips.NAMES, problems);
         if (name == null) {
-            return Map.of();
-        }
-        if (!RoundTrips.NAMES.contains(name)) {
-            problems.unknown(given.place(), "set of round trips", name, RoundTrips.NAMES);
             return Map.of();
         }
         RoundTrips measured = RoundTrips.named(name);
         Map<Way, Latency> ways = new LinkedHashMap<>();
-        for (String from : read().keySet()) {
-            if (!measured.regions().contains(from)) {
-                problems.unknown(placeOf(from), "region of " + name, from, measured.regions());
+        for (String from : regions.keySet()) {
+            if (!problems.checkName(placeOf(from), "region of " + name, from, measured.regions())) {
                 continue;
             }
-            for (String to : read().keySet()) {
+            for (String to : regions.keySet()) {
                 if (!to.equals(from) && measured.regions().contains(to)) {
                     long nanos = measured.oneWayNanos(from, to);
                     ways.put(new Way(from, to), Latency.constant(nanos));

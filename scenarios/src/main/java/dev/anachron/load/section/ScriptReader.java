@@ -133,7 +133,7 @@ public final class ScriptReader {
     public List<ScriptStep> read(@Nullable Tree tree, List<ClientPlan> clients) {
         List<ScriptStep> steps = new ArrayList<>();
         for (Tree item : Fields.itemsOnly(tree, "'script'", problems)) {
-            if (item instanceof Tree.Scalar scalar && "none".equals(scalar.text())) {
+            if (Tree.textOf(item).equals("none")) {
                 continue; // removed by its number; the other steps keep their numbers
             }
             Fields fields = Fields.of(item, "a step", KEYS, problems);
@@ -327,15 +327,14 @@ public final class ScriptReader {
     private @Nullable Command change(String function, Tree argument) {
         String example = function.equals("cas") ? "{ x: [1, 2] }" : "{ x: 1 }";
         if (!(argument instanceof Tree.Mapping map) || map.entries().size() != 1) {
-            problems.add(
-                    argument.place(),
-                    "'" + function + "' is " + argument.kind() + "; expected one key and its value,"
-                            + " for example " + example);
+            problems.wrongKind(
+                    argument,
+                    "'" + function + "'",
+                    "one key and its value," + " for example " + example);
             return null;
         }
         Tree.Entry entry = map.entries().get(0);
-        String key =
-                Fields.scalar(new Tree.Scalar(entry.place(), entry.key()), Names::key, problems);
+        String key = Fields.key(entry, Names::key, problems);
         if (function.equals("add")) {
             Long delta = Fields.scalar(entry.value(), Quantities::whole, problems);
             return key == null || delta == null
@@ -361,8 +360,7 @@ public final class ScriptReader {
 
     private @Nullable List<Value> values(Tree tree, int count, String example) {
         if (tree instanceof Tree.Items != count > 1 || Fields.items(tree).size() != count) {
-            problems.add(
-                    tree.place(), "this is " + tree.kind() + "; expected for example " + example);
+            problems.wrongKind(tree, "this", "for example " + example);
             return null;
         }
         List<Value> values = new ArrayList<>();

@@ -97,16 +97,16 @@ public final class SettingsReader {
             return names(tree, setting, fields.problems());
         }
         if (setting.kind() == Setting.Kind.DURATIONS) {
-            return durations(tree, fields.problems());
+            return Fields.scalars(tree, Quantities::duration, fields.problems()).stream()
+                    .distinct()
+                    .toList();
         }
         if (setting.kind() == Setting.Kind.LATENCY) {
             Latency stopgap = fallback instanceof Latency latency ? latency : Latency.constant(1);
             return new LatencyReader(fields.problems()).read(tree, stopgap);
         }
-        if (setting.kind() == Setting.Kind.SHARE
-                && tree instanceof Tree.Scalar scalar
-                && scalar.text() != null) {
-            Quantities.noticeBareOne(tree.place(), scalar.text(), fields.problems());
+        if (setting.kind() == Setting.Kind.SHARE) {
+            Quantities.noticeBareOne(tree.place(), Tree.textOf(tree), fields.problems());
         }
         Object value =
                 Fields.scalar(tree, text -> parse(text, setting, fallback), fields.problems());
@@ -116,24 +116,11 @@ public final class SettingsReader {
     private static List<String> names(Tree tree, Setting setting, Problems problems) {
         List<String> names = new ArrayList<>();
         for (Fields.Word word : Fields.words(tree, problems)) {
-            if (setting.choices().contains(word.text())) {
+            if (problems.checkName(word.place(), "value", word.text(), setting.choices())) {
                 names.add(word.text());
-            } else {
-                problems.unknown(word.place(), "value", word.text(), setting.choices());
             }
         }
         return names.stream().distinct().toList();
-    }
-
-    private static List<Long> durations(Tree tree, Problems problems) {
-        List<Long> durations = new ArrayList<>();
-        for (Tree item : Fields.items(tree)) {
-            Long nanos = Fields.scalar(item, Quantities::duration, problems);
-            if (nanos != null) {
-                durations.add(nanos);
-            }
-        }
-        return durations.stream().distinct().toList();
     }
 
     private @Nullable Object fallback(Setting setting) {
@@ -226,12 +213,11 @@ public final class SettingsReader {
     }
 
     private static long atMost(String text, long most, String why) throws Malformed {
-        long number = Quantities.whole(text);
-        if (number > most) {
-            throw new Malformed(
-                    Text.quoted(text) + " is too large; expected at most " + most + why);
-        }
-        return number;
+        return Quantities.whole(
+                text,
+                Long.MIN_VALUE,
+                most,
+                () -> Text.quoted(text) + " is too large; expected at most " + most + why);
     }
 
     /** Reads one of the two words of YAML 1.2, true and false. */

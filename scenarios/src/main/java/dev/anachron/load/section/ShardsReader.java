@@ -38,7 +38,7 @@ final class ShardsReader {
         } else if (tree instanceof Tree.Scalar) {
             shards = numbered(tree);
         } else {
-            problems.add(tree.place(), "'shards' is " + tree.kind() + "; expected " + EXAMPLE);
+            problems.wrongKind(tree, "'shards'", EXAMPLE);
         }
         return shards.isEmpty() || problems.all().size() > before
                 ? Shards.undivided(Parties.ids(nodes))
@@ -51,19 +51,19 @@ final class ShardsReader {
     }
 
     private int count(String text) throws Malformed {
-        long count = Quantities.whole(text);
-        if (count < 1 || count > nodes.size()) {
-            throw new Malformed(text + " shards of " + nodes.size() + " nodes; expected 1 to "
-                    + nodes.size() + ", so that each has a node");
-        }
-        return (int) count;
+        return (int) Quantities.whole(
+                text,
+                1,
+                nodes.size(),
+                () -> text + " shards of " + nodes.size() + " nodes; expected 1 to " + nodes.size()
+                        + ", so that each has a node");
     }
 
     private List<Shard> named(Mapping mapping) {
         List<Shard> shards = new ArrayList<>();
         Set<String> placed = new TreeSet<>();
         for (Entry entry : mapping.entries()) {
-            Fields.scalar(new Tree.Scalar(entry.place(), entry.key()), Names::party, problems);
+            Fields.key(entry, Names::party, problems);
             List<NodeId> members = Parties.ids(members(entry, placed));
             if (Fields.items(entry.value()).isEmpty()) {
                 problems.add(

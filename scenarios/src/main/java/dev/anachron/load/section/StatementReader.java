@@ -232,11 +232,11 @@ final class StatementReader {
     }
 
     private static long number(String text) throws Malformed {
-        long number = Quantities.whole(text);
-        if (Math.abs(number) > GREATEST) {
-            throw new Malformed(text.strip() + " is too large; expected at most " + GREATEST);
-        }
-        return number;
+        return Quantities.whole(
+                text,
+                -GREATEST,
+                GREATEST,
+                () -> text.strip() + " is too large; expected at most " + GREATEST);
     }
 
     private static Statement condition(String text) throws Malformed {

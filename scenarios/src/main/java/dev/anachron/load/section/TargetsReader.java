@@ -6,11 +6,11 @@ import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Tree;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the targets of faults: names of parties, regions, and words for roles. */
 final class TargetsReader {
@@ -33,12 +33,12 @@ final class TargetsReader {
     }
 
     /** Targets of a fault on nodes. */
-    List<String> nodes(Tree tree) {
+    List<String> nodes(@Nullable Tree tree) {
         return read(tree, parties.nodes(), OF_NODES);
     }
 
     /** Targets of a fault on messages. */
-    List<String> parties(Tree tree) {
+    List<String> parties(@Nullable Tree tree) {
         return read(tree, parties.all(), Targets.ROLES);
     }
 
@@ -59,7 +59,7 @@ final class TargetsReader {
         };
     }
 
-    private List<String> read(Tree tree, List<String> possible, List<String> roles) {
+    private List<String> read(@Nullable Tree tree, List<String> possible, List<String> roles) {
         List<String> words = new ArrayList<>();
         for (Fields.Word word : Fields.words(tree, problems)) {
             for (String target : meant(word, possible, roles)) {
@@ -71,7 +71,7 @@ final class TargetsReader {
             }
         }
         if (tree instanceof Tree.Items items && items.items().isEmpty()) {
-            problems.add(tree.place(), "this list is empty; expected at least one node or client");
+            problems.add(items.place(), "this list is empty; expected at least one node or client");
         }
         return words;
     }
@@ -147,8 +147,7 @@ final class TargetsReader {
                             + " expected " + role + ", or 'shards' in 'cluster'");
             return List.of();
         }
-        if (!Targets.ROLES.contains(role)) {
-            problems.unknown(word.place(), "target", role, Targets.ROLES);
+        if (!problems.checkName(word.place(), "target", role, Targets.ROLES)) {
             return List.of();
         }
         if (role.equals(Targets.OTHERS) || role.equals(Targets.CLIENTS)) {
@@ -157,8 +156,7 @@ final class TargetsReader {
                     "'" + role + "' are not those of a shard; expected " + role + " alone");
             return List.of();
         }
-        if (!shards().contains(shard)) {
-            problems.unknown(word.place(), "shard", shard, shards());
+        if (!problems.checkName(word.place(), "shard", shard, shards())) {
             return List.of();
         }
         return List.of(word.text());

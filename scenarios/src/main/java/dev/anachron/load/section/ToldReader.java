@@ -86,23 +86,15 @@ public final class ToldReader {
     }
 
     public Told read() {
-        List<Sentence> answer = new ArrayList<>();
-        items(ANSWER).forEach(item -> keep(sentence(item), answer));
-        List<Question> questions = new ArrayList<>();
-        items(QUESTIONS).forEach(item -> keep(question(item), questions));
+        List<Sentence> answer = items(ANSWER).stream()
+                .flatMap(item -> Stream.ofNullable(sentence(item)))
+                .filter(this::ran)
+                .toList();
+        List<Question> questions = items(QUESTIONS).stream()
+                .flatMap(item -> Stream.ofNullable(question(item)))
+                .filter(this::ran)
+                .toList();
         return new Told(answer, about(), questions);
-    }
-
-    private void keep(@Nullable Sentence sentence, List<Sentence> kept) {
-        if (sentence != null && ran(sentence)) {
-            kept.add(sentence);
-        }
-    }
-
-    private void keep(@Nullable Question question, List<Question> kept) {
-        if (question != null && ran(question)) {
-            kept.add(question);
-        }
     }
 
     /** Reports the questions about a variant that come after the end of its run, so that no reader sees them. */
@@ -160,8 +152,7 @@ public final class ToldReader {
     }
 
     private List<Tree> items(String key) {
-        Tree tree = top.find(key);
-        return tree == null ? List.of() : Fields.items(tree);
+        return Fields.items(top.find(key));
     }
 
     private String about() {
@@ -253,9 +244,7 @@ public final class ToldReader {
     }
 
     private String variant(Place place, String name) {
-        if (!variants.contains(name)) {
-            problems.unknown(place, "variant", name, variants);
-        }
+        problems.checkName(place, "variant", name, variants);
         return own(name);
     }
 
@@ -284,10 +273,11 @@ public final class ToldReader {
         String reason = fields.require("reason", "Nothing checks it.", String::strip, "");
         Tree variant = fields.find("variant");
         String name = fields.read("variant", String::strip, "");
-        Tree at = fields.find("at");
         Question question = new Question(
                 variant == null ? "" : variant(variant.place(), name),
-                at == null ? Question.DECISIVE : fields.read("at", Quantities::duration, 0L),
+                fields.find("at") == null
+                        ? Question.DECISIVE
+                        : fields.read("at", Quantities::duration, 0L),
                 ask,
                 choices(fields, right),
                 right,
@@ -297,9 +287,8 @@ public final class ToldReader {
 
     private List<String> choices(Fields fields, String right) {
         Tree tree = fields.find("choices");
-        List<String> choices = tree == null
-                ? List.of(YES, NO)
-                : Fields.words(tree, problems).stream().map(Fields.Word::text).toList();
+        List<String> choices =
+                tree == null ? List.of(YES, NO) : Fields.scalars(tree, text -> text, problems);
         if (!right.isEmpty() && !choices.contains(right)) {
             problems.add(
                     fields.placeOf("answer"),

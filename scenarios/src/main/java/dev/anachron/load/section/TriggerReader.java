@@ -4,15 +4,15 @@ import dev.anachron.fault.Cue;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.Trigger;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Key;
-import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
+import dev.anachron.spi.Spelling;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +37,8 @@ record TriggerReader(Problems problems, MessageTypes messageTypes) {
             new Key("after", "The time from the event on. Default: 0ms."));
 
     private static final List<String> KEYS = Key.names(DECLARED);
+    private static final Format<Long> NTH =
+            Quantities.atLeast(1, "is outside its bounds; expected 1 or more");
 
     static Syntax syntax() {
         return Syntax.either(Syntax.oneOf(EVENTS), Syntax.keys(DECLARED));
@@ -59,20 +61,13 @@ record TriggerReader(Problems problems, MessageTypes messageTypes) {
     }
 
     private @Nullable Trigger trigger(Fields fields, String key, TargetsReader targets) {
-        List<String> given =
-                FORMS.stream().filter(form -> fields.find(form) != null).toList();
-        if (given.size() != 1) {
-            fields.missing(
-                    fields.place(),
-                    "'" + key + "' waits for one event, not " + given.size() + "; expected one of "
-                            + String.join(", ", FORMS));
+        Tree.Entry given = fields.exactlyOne(FORMS, "'" + key + "' waits for one event");
+        if (given == null) {
             return null;
         }
-        String form = given.get(0);
-        Tree what = Objects.requireNonNull(fields.find(form));
-        Cue cue = form.equals(EVENT)
-                ? event(what)
-                : form.equals(Cue.SENT.text()) ? Cue.SENT : Cue.RECEIVED;
+        String form = given.key();
+        Tree what = given.value();
+        Cue cue = form.equals(EVENT) ? event(what) : Spelling.constant(Cue.class, form);
         String type = form.equals(EVENT) ? "" : Fields.scalar(what, String::strip, problems);
         if (cue == null || type == null) {
             return null;
@@ -81,7 +76,7 @@ record TriggerReader(Problems problems, MessageTypes messageTypes) {
             messageTypes.check(what.place(), type);
         }
         Tree on = fields.find("on");
-        List<String> nodes = on == null ? List.of() : targets.nodes(on);
+        List<String> nodes = targets.nodes(on);
         if (on != null && nodes.contains(Targets.OTHERS)) {
             problems.add(
                     on.place(),
@@ -91,7 +86,7 @@ record TriggerReader(Problems problems, MessageTypes messageTypes) {
                 cue,
                 type,
                 nodes,
-                fields.read("nth", TriggerReader::nth, 1L),
+                fields.read("nth", NTH, 1L),
                 fields.read("after", Quantities::duration, 0L));
     }
 
@@ -100,10 +95,8 @@ record TriggerReader(Problems problems, MessageTypes messageTypes) {
         if (word == null) {
             return null;
         }
-        for (Cue cue : Cue.values()) {
-            if (!cue.isMessage() && cue.text().equals(word)) {
-                return cue;
-            }
+        if (EVENTS.contains(word)) {
+            return Spelling.constant(Cue.class, word);
         }
         if (word.matches("[0-9].*")) {
             problems.add(
@@ -119,13 +112,5 @@ record TriggerReader(Problems problems, MessageTypes messageTypes) {
                 EVENTS,
                 "; for a message expected for example { sent: VoteReply }");
         return null;
-    }
-
-    private static long nth(String text) throws Malformed {
-        long nth = Quantities.whole(text);
-        if (nth < 1) {
-            throw new Malformed(Text.quoted(text) + " is outside its bounds; expected 1 or more");
-        }
-        return nth;
     }
 }

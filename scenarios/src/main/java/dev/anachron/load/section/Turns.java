@@ -1,5 +1,6 @@
 package dev.anachron.load.section;
 
+import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Targets;
@@ -66,7 +67,7 @@ record Turns(Setup setup, PlannedFault planned, Place place, Problems problems) 
     private static String missed(List<String> nodes, int done) {
         List<String> rest = nodes.subList(done, nodes.size());
         String who = nodes.contains("")
-                ? rest.size() + " of " + nodes.size() + (nodes.size() == 1 ? " node" : " nodes")
+                ? rest.size() + " of " + Counts.of(nodes.size(), "node")
                 : NodeId.list(Parties.ids(rest));
         return who + (rest.size() == 1 ? " is" : " are");
     }

@@ -97,20 +97,16 @@ public final class UnusedSettings {
     }
 
     private static List<Mapping> maps(@Nullable Tree list) {
-        return list == null
-                ? List.of()
-                : Fields.items(list).stream()
-                        .filter(Mapping.class::isInstance)
-                        .map(Mapping.class::cast)
-                        .toList();
+        return Fields.items(list).stream()
+                .filter(Mapping.class::isInstance)
+                .map(Mapping.class::cast)
+                .toList();
     }
 
     private static List<Entry> entries(@Nullable Tree tree) {
-        return tree instanceof Mapping mapping
-                ? mapping.entries().stream()
-                        .filter(one -> !one.value().isNothing())
-                        .toList()
-                : List.of();
+        return Tree.entriesOf(tree).stream()
+                .filter(one -> !one.value().isNothing())
+                .toList();
     }
 
     // Protocols and workloads
@@ -253,8 +249,7 @@ public final class UnusedSettings {
     /** Why a key of a client has no effect; null if it may have one. */
     private @Nullable String reason(String key, ClientPlan plan) {
         ClientSettings client = plan.settings();
-        if (plan.workload() != null
-                && plan.workload().factory().apply(plan.workloadSettings(), 1).needsSessions()) {
+        if (plan.hasSession()) {
             return NOT_FOR_SESSIONS.contains(key)
                     ? "a client with a session stays with one server, and asks until it answers"
                     : null;

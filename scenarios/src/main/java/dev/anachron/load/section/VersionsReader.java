@@ -59,15 +59,13 @@ public final class VersionsReader {
     }
 
     /** The versions by name; those with problems are left out. */
-    SortedMap<String, Version> read(@Nullable Tree tree, Protocol usual) {
+    SortedMap<String, Version> read(Fields byName, Protocol usual) {
         SortedMap<String, Version> versions = new TreeMap<>();
-        Fields byName = Fields.ofOptional(tree, "'versions'", ClusterReader.keysOf(tree), problems);
-        if (byName != null) {
-            for (Tree.Entry entry : byName.mapping().entries()) {
-                Version version = version(entry.value(), usual);
-                if (version != null) {
-                    versions.put(entry.key(), version);
-                }
+
+        for (Tree.Entry entry : byName.mapping().entries()) {
+            Version version = version(entry.value(), usual);
+            if (version != null) {
+                versions.put(entry.key(), version);
             }
         }
         return versions;
@@ -75,10 +73,7 @@ public final class VersionsReader {
 
     /** Reports versions that cannot run in this cluster, unless its own settings cannot either. */
     static void objections(Cluster cluster, @Nullable Tree tree, Problems problems) {
-        if (!(tree instanceof Tree.Mapping written)) {
-            return;
-        }
-        for (Tree.Entry entry : written.entries()) {
+        for (Tree.Entry entry : Tree.entriesOf(tree)) {
             Version version = cluster.versions().get(entry.key());
             if (version == null) {
                 continue;
@@ -92,7 +87,7 @@ public final class VersionsReader {
             for (Objection objection : own) {
                 report(
                         entry.key(),
-                        place(entry, objection.setting()),
+                        ClusterReader.placeOfSetting(entry.value(), objection, entry.place()),
                         objection.expected(),
                         problems);
             }
@@ -102,14 +97,6 @@ public final class VersionsReader {
     /** Reports a problem that only a version has. Earlier releases did not look for these. */
     public static void report(String version, Place place, String text, Problems problems) {
         problems.addUnlessLenient(place, "in the version '" + version + "', " + text);
-    }
-
-    private static Place place(Tree.Entry version, String setting) {
-        Tree.Entry given = version.value() instanceof Tree.Mapping keys
-                        && keys.value("settings") instanceof Tree.Mapping settings
-                ? settings.find(setting)
-                : null;
-        return given == null ? version.place() : given.place();
     }
 
     private @Nullable Version version(Tree tree, Protocol usual) {
@@ -134,11 +121,9 @@ public final class VersionsReader {
     /** A version's settings with those of the cluster that it leaves out and its protocol has. */
     private Tree.Mapping completed(Tree.Mapping own, SettingsReader reader) {
         Tree.Mapping all = own;
-        if (common instanceof Tree.Mapping mapping) {
-            for (Tree.Entry setting : mapping.entries()) {
-                if (reader.names().contains(setting.key()) && own.find(setting.key()) == null) {
-                    all = all.with(setting);
-                }
+        for (Tree.Entry setting : Tree.entriesOf(common)) {
+            if (reader.names().contains(setting.key()) && own.find(setting.key()) == null) {
+                all = all.with(setting);
             }
         }
         return all;
@@ -147,8 +132,7 @@ public final class VersionsReader {
     /** The nodes that have this version from the start. */
     private List<NodeId> nodes(@Nullable Tree tree) {
         List<NodeId> nodes = new ArrayList<>();
-        for (Fields.Word node :
-                tree == null ? List.<Fields.Word>of() : Fields.words(tree, problems)) {
+        for (Fields.Word node : Fields.words(tree, problems)) {
             if (parties.certain() && !parties.nodes().contains(node.text())) {
                 problems.unknown(node.place(), "node", node.text(), parties.nodes());
             } else if (taken.contains(node.text())) {

@@ -13,6 +13,7 @@ import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,15 +48,8 @@ public final class SystemInPlace {
     public static @Nullable SystemProfile profile(Mapping tree, Problems problems) {
         Mapping cluster = tree.value(CLUSTER) instanceof Mapping mapping ? mapping : null;
         Tree named = cluster == null ? null : cluster.value(KEY);
-        String name = named == null ? null : Fields.scalar(named, text -> text, problems);
-        if (named == null || name == null) {
-            return null;
-        }
-        if (!SystemProfile.NAMES.contains(name)) {
-            problems.unknown(named.place(), KEY, name, SystemProfile.NAMES);
-            return null;
-        }
-        return SystemProfile.named(name, named.place());
+        String name = named == null ? null : Fields.name(named, KEY, SystemProfile.NAMES, problems);
+        return named == null || name == null ? null : SystemProfile.named(name, named.place());
     }
 
     /** The scenario with this profile in place of its system. */
@@ -69,7 +63,7 @@ public final class SystemInPlace {
             return tree.with(entry(tree, CLUSTER, isolation.cluster(cluster.without(KEY))));
         }
         Mapping changed = tree.with(entry(tree, CLUSTER, system.cluster(cluster)));
-        changed = system.clients(changed);
+        changed = eachOf(changed, "clients", system::client);
         return system.script(changed);
     }
 
@@ -94,8 +88,7 @@ public final class SystemInPlace {
     private Mapping cluster(Mapping given) {
         Mapping cluster = given.without(KEY)
                 .with(new Entry(place, "protocol", new Scalar(place, profile.protocol())));
-        Mapping settings =
-                given.value(SETTINGS) instanceof Mapping own ? own : new Mapping(place, List.of());
+        Mapping settings = Tree.mappingOf(given.value(SETTINGS), place);
         settings = asTheyAreCalledNow(settings);
         for (Entry option : profile.part("options").entries()) {
             Entry chosen = settings.find(option.key());
@@ -136,14 +129,12 @@ public final class SystemInPlace {
                     given.place(),
                     profile.name() + " runs protocol '" + profile.protocol() + "', in which '"
                             + line.key() + "' "
-                            + (now == null
-                                    ? "has no effect"
-                                    : "is '" + SystemProfile.text(now) + "'"));
-            if (now != null && renamed.find(SystemProfile.text(now)) == null) {
+                            + (now == null ? "has no effect" : "is '" + Tree.textOf(now) + "'"));
+            if (now != null && renamed.find(Tree.textOf(now)) == null) {
                 Place at = given.value().place();
-                String value = SystemProfile.text(given.value()).replaceFirst("\\.\\..*", "");
+                String value = Tree.textOf(given.value()).replaceFirst("\\.\\..*", "");
                 renamed = renamed.with(
-                        new Entry(given.place(), SystemProfile.text(now), new Scalar(at, value)));
+                        new Entry(given.place(), Tree.textOf(now), new Scalar(at, value)));
             }
         }
         return renamed;
@@ -154,8 +145,12 @@ public final class SystemInPlace {
      * is reported.
      */
     static @Nullable Mapping meaning(Entry option, Entry chosen, Problems problems) {
-        Mapping values = (Mapping) option.value();
-        String value = Fields.scalar(chosen.value(), text -> text, problems);
+        return meaning((Mapping) option.value(), chosen.value(), "value", problems);
+    }
+
+    /** The meaning of one of these values, whose name may be in capitals or not, as in SQL. */
+    static @Nullable Mapping meaning(Mapping values, Tree chosen, String what, Problems problems) {
+        String value = Fields.scalar(chosen, text -> text, problems);
         if (value == null) {
             return null;
         }
@@ -164,8 +159,7 @@ public final class SystemInPlace {
                 return (Mapping) SystemProfile.is(values, line.key());
             }
         }
-        List<String> offered = values.entries().stream().map(Entry::key).toList();
-        problems.unknown(chosen.value().place(), "value", value, offered);
+        problems.unknown(chosen.place(), what, value, Tree.keysOf(values));
         return null;
     }
 
@@ -183,19 +177,13 @@ public final class SystemInPlace {
     /** The first map, completed by entries of the second. */
     static Mapping beneath(Mapping first, @Nullable Tree second) {
         Mapping merged = first;
-        if (second instanceof Mapping other) {
-            for (Entry entry : other.entries()) {
-                merged = merged.find(entry.key()) == null ? merged.with(entry) : merged;
-            }
+        for (Entry entry : Tree.entriesOf(second)) {
+            merged = merged.find(entry.key()) == null ? merged.with(entry) : merged;
         }
         return merged;
     }
 
     // Levels
-
-    private Mapping clients(Mapping tree) {
-        return eachOf(tree, "clients", this::client);
-    }
 
     private Mapping client(Mapping client) {
         Tree given = client.value(ConsistencyKeys.KEY);
@@ -204,16 +192,15 @@ public final class SystemInPlace {
         Place at = given == null ? place : given.place();
         if (given instanceof Scalar one) {
             reads = offered(one, ConsistencyKeys.READS);
-            writes = profile.level(SystemProfile.text(one), ConsistencyKeys.WRITES) == null
+            writes = profile.level(Tree.textOf(one), ConsistencyKeys.WRITES) == null
                     ? writes
-                    : SystemProfile.text(one);
+                    : Tree.textOf(one);
         } else if (given instanceof Mapping both) {
             Tree ofReads = both.value(ConsistencyKeys.READS);
             Tree ofWrites = both.value(ConsistencyKeys.WRITES);
             reads = ofReads == null ? reads : offered(ofReads, ConsistencyKeys.READS);
             writes = ofWrites == null ? writes : offered(ofWrites, ConsistencyKeys.WRITES);
-            if (both.entries().stream()
-                    .anyMatch(entry -> !ConsistencyKeys.KEYS.contains(entry.key()))) {
+            if (!ConsistencyKeys.KEYS.containsAll(Tree.keysOf(both))) {
                 return client; // the reader of this part reports it
             }
         } else if (given != null) {
@@ -232,8 +219,7 @@ public final class SystemInPlace {
         if (means instanceof Scalar word) {
             levels.add(new Entry(at, kind, new Scalar(at, word.text())));
         } else if (means instanceof Mapping more) {
-            levels.add(
-                    new Entry(at, kind, new Scalar(at, SystemProfile.text(more.value("level")))));
+            levels.add(new Entry(at, kind, new Scalar(at, Tree.textOf(more.value("level")))));
             return beneath(client, more.without("level"));
         }
         return client;
@@ -252,7 +238,7 @@ public final class SystemInPlace {
                     : step.with(entry(
                             step,
                             ConsistencyKeys.KEY,
-                            new Scalar(given.place(), SystemProfile.text(word))));
+                            new Scalar(given.place(), Tree.textOf(word))));
         });
     }
 
@@ -272,18 +258,14 @@ public final class SystemInPlace {
         return null;
     }
 
-    private interface Change {
-        Mapping of(Mapping item);
-    }
-
     /** The tree with a change to every map of a list. */
-    private static Mapping eachOf(Mapping tree, String key, Change change) {
+    private static Mapping eachOf(Mapping tree, String key, UnaryOperator<Mapping> change) {
         if (!(tree.value(key) instanceof Items list)) {
             return tree;
         }
         List<Tree> items = new ArrayList<>();
         for (Tree item : list.items()) {
-            items.add(item instanceof Mapping mapping ? change.of(mapping) : item);
+            items.add(item instanceof Mapping mapping ? change.apply(mapping) : item);
         }
         return tree.with(entry(tree, key, new Items(list.place(), items)));
     }

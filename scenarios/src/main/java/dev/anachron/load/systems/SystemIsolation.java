@@ -1,6 +1,5 @@
 package dev.anachron.load.systems;
 
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -8,8 +7,8 @@ import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.text.Place;
+
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces a system's own name of an isolation level, {@code repeatable read} of PostgreSQL, by the
@@ -54,9 +53,12 @@ public final class SystemIsolation {
                     profile.name() + " runs transactions on one node here, without standbys;"
                             + " expected nodes: 1");
         }
-        Mapping settings =
-                given.value(SETTINGS) instanceof Mapping own ? own : new Mapping(place, List.of());
-        Mapping means = meaning(settings.value(KEY));
+        Mapping settings = Tree.mappingOf(given.value(SETTINGS), place);
+        Tree level = settings.value(KEY);
+        Mapping means = level == null
+                ? null
+                : SystemInPlace.meaning(
+                        profile.part(KEY), level, "isolation level of " + profile.name(), problems);
         Mapping ofAllLevels = SystemInPlace.lines(profile.part(OF_ALL_LEVELS));
         if (settings.find("lock-timeout") != null) {
             ofAllLevels = ofAllLevels.without(
@@ -113,22 +115,5 @@ public final class SystemIsolation {
         return nodes instanceof Items list
                 ? list.items().size() > 1
                 : nodes instanceof Scalar count && !"1".equals(count.text());
-    }
-
-    /** The settings of a level, whose name may be in capitals or not, as in SQL; null if there is none. */
-    private @Nullable Mapping meaning(@Nullable Tree chosen) {
-        String level = chosen == null ? null : Fields.scalar(chosen, text -> text, problems);
-        if (chosen == null || level == null) {
-            return null;
-        }
-        Mapping levels = profile.part(KEY);
-        for (Entry offered : levels.entries()) {
-            if (offered.key().equalsIgnoreCase(level)) {
-                return (Mapping) SystemProfile.is(levels, offered.key());
-            }
-        }
-        List<String> names = levels.entries().stream().map(Entry::key).toList();
-        problems.unknown(chosen.place(), "isolation level of " + profile.name(), level, names);
-        return null;
     }
 }

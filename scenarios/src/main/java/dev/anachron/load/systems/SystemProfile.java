@@ -5,15 +5,10 @@ import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
-import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeParser;
 import dev.anachron.text.Place;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.anachron.text.Resources;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,19 +51,12 @@ public record SystemProfile(String name, Mapping tree) {
      */
     public static SystemProfile named(String name, Place place) {
         Problems problems = new Problems();
-        Tree tree = TreeParser.parseOption(text(name), place, problems);
+        Tree tree = TreeParser.parseOption(
+                Resources.text(SystemProfile.class, name + ".yaml"), place, problems);
         if (tree instanceof Mapping mapping && problems.isEmpty()) {
             return new SystemProfile(name, mapping);
         }
         throw new IllegalStateException("the profile of " + name + ": " + problems.all());
-    }
-
-    private static String text(String name) {
-        try (InputStream in = SystemProfile.class.getResourceAsStream(name + ".yaml")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** The profile of an earlier release, if that had another protocol; otherwise null. */
@@ -79,9 +67,7 @@ public record SystemProfile(String name, Mapping tree) {
 
     /** The section with this name; an empty map if there is none. */
     public Mapping part(String key) {
-        return tree.value(key) instanceof Mapping mapping
-                ? mapping
-                : new Mapping(tree.place(), List.of());
+        return Tree.mappingOf(tree.value(key), tree.place());
     }
 
     /** The value of a line in a section; null if there is none. */
@@ -91,22 +77,19 @@ public record SystemProfile(String name, Mapping tree) {
 
     /** The features that the model leaves out, in sentences. */
     public List<String> leftOut() {
-        Tree list = tree.value("left-out");
-        return list == null
-                ? List.of()
-                : Fields.items(list).stream().map(SystemProfile::text).toList();
+        return Fields.items(tree.value("left-out")).stream().map(Tree::textOf).toList();
     }
 
     /** The name of the protocol. */
     public String protocol() {
-        return text(is(tree, "protocol"));
+        return Tree.textOf(is(tree, "protocol"));
     }
 
     /** The default level for reads or for writes. */
     @Nullable
     String usual(String kind) {
         return is(tree, "default") instanceof Mapping both && both.value(kind) != null
-                ? text(both.value(kind))
+                ? Tree.textOf(both.value(kind))
                 : null;
     }
 
@@ -121,9 +104,5 @@ public record SystemProfile(String name, Mapping tree) {
     /** The meaning of a level for reads or writes; null if the system does not have it. */
     public @Nullable Tree level(String level, String kind) {
         return part("levels").value(level) instanceof Mapping line ? line.value(kind) : null;
-    }
-
-    public static String text(@Nullable Tree tree) {
-        return tree instanceof Scalar scalar && scalar.text() != null ? scalar.text() : "";
     }
 }

@@ -26,14 +26,10 @@ public final class InVariant {
 
     public static Mapping apply(Mapping root, Entry change, Problems problems) {
         String path = change.key().substring(START.length());
-        Mapping all = root.value("variants") instanceof Mapping variants
-                ? variants
-                : new Mapping(change.place(), List.of());
+        Mapping all = Tree.mappingOf(root.value("variants"), change.place());
         for (Entry variant : all.entries()) { // names may contain dots
             if (path.startsWith(variant.key() + ".")) {
-                Mapping own = variant.value() instanceof Mapping mapping
-                        ? mapping
-                        : new Mapping(variant.place(), List.of());
+                Mapping own = Tree.mappingOf(variant.value(), variant.place());
                 String rest = path.substring(variant.key().length() + 1);
                 Mapping changed =
                         changed(own, new Entry(change.place(), rest, change.value()), problems);
@@ -42,10 +38,7 @@ public final class InVariant {
             }
         }
         problems.unknown(
-                change.place(),
-                "variant",
-                path.substring(0, path.indexOf('.')),
-                all.entries().stream().map(Entry::key).toList());
+                change.place(), "variant", path.substring(0, path.indexOf('.')), Tree.keysOf(all));
         return root;
     }
 

@@ -8,8 +8,7 @@ import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
-import dev.anachron.load.yaml.Tree.Scalar;
-import dev.anachron.text.Place;
+import dev.anachron.load.yaml.Trees;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -40,14 +39,9 @@ public final class Parameters {
     public static Parameters of(Mapping root, Problems problems) {
         Parameters parameters = new Parameters(problems);
         Tree tree = root.value(ScenarioReader.PARAMETERS);
-        if (tree instanceof Mapping mapping) {
-            mapping.entries().forEach(parameters::offer);
-        } else if (tree != null) {
-            problems.add(
-                    tree.place(),
-                    "'parameters' is " + tree.kind() + "; expected a map such as { model: { fast:"
-                            + " { network.latency: 1ms }, slow: { network.latency: 9ms } } }");
-        }
+        String expected = "a map such as { model: { fast: { network.latency: 1ms },"
+                + " slow: { network.latency: 9ms } } }";
+        Fields.entries(tree, "'parameters'", expected, problems).forEach(parameters::offer);
         return parameters;
     }
 
@@ -58,8 +52,7 @@ public final class Parameters {
                     parameter.place(),
                     "a parameter cannot be called '" + name
                             + "', which is a key of every scenario; expected another name");
-        } else if (Fields.scalar(new Scalar(parameter.place(), name), Names::key, problems) != null
-                && choicesOf(parameter)) {
+        } else if (Fields.key(parameter, Names::key, problems) != null && choicesOf(parameter)) {
             offered.put(name, (Mapping) parameter.value());
             names.add(name);
         }
@@ -67,10 +60,10 @@ public final class Parameters {
 
     private boolean choicesOf(Entry parameter) {
         if (!(parameter.value() instanceof Mapping choices) || choices.entries().isEmpty()) {
-            problems.add(
-                    parameter.value().place(),
-                    "a parameter is " + parameter.value().kind()
-                            + "; expected a map of choices, for"
+            problems.wrongKind(
+                    parameter.value(),
+                    "a parameter",
+                    "a map of choices, for"
                             + " example { fast: {}, slow: { network.latency: 9ms } }");
             return false;
         }
@@ -80,18 +73,12 @@ public final class Parameters {
     }
 
     private void check(Entry choice) {
-        Fields.scalar(new Scalar(choice.place(), choice.key()), Names::title, problems);
+        Fields.key(choice, Names::title, problems);
         if (choice.value().isNothing()) {
             return;
         }
-        if (!(choice.value() instanceof Mapping changes)) {
-            problems.add(
-                    choice.value().place(),
-                    "a choice is " + choice.value().kind() + "; expected a map of paths and values,"
-                            + " for example { network.latency: 9ms }");
-            return;
-        }
-        for (Entry change : changes.entries()) {
+        String expected = "a map of paths and values, for example { network.latency: 9ms }";
+        for (Entry change : Fields.entries(choice.value(), "a choice", expected, problems)) {
             if (FIXED.contains(Changes.split(change.key()).get(0))) {
                 problems.add(
                         change.place(),
@@ -133,14 +120,11 @@ public final class Parameters {
         List<Entry> left = new ArrayList<>();
         for (String name : names) {
             Entry choice = choice(name, wanted);
-            if (choice.value() instanceof Mapping changes) {
-                for (Entry change : changes.entries()) {
-                    changed = Changes.apply(changed, change, problems);
-                }
+            for (Entry change : Tree.entriesOf(choice.value())) {
+                changed = Changes.apply(changed, change, problems);
             }
-            Place place = choice.place();
-            Entry made = new Entry(place, choice.key(), new Mapping(place, List.of()));
-            left.add(new Entry(place, name, new Mapping(place, List.of(made))));
+            Trees trees = new Trees(choice.place());
+            left.add(trees.entry(name, trees.map(choice.key(), trees.map())));
         }
         return left.isEmpty()
                 ? changed
@@ -149,8 +133,7 @@ public final class Parameters {
     }
 
     private Entry choice(String name, List<Entry> wanted) {
-        List<Entry> choices = offered.getOrDefault(name, new Mapping(Place.option(""), List.of()))
-                .entries();
+        List<Entry> choices = Tree.entriesOf(offered.get(name));
         Entry choice = choices.get(0);
         for (Entry one : wanted) {
             if (one.key().equals(name)) {

@@ -6,12 +6,11 @@ import dev.anachron.load.knob.KnobsReader;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Problems;
-import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
-import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.Place;
 
 import java.util.ArrayList;
@@ -39,10 +38,8 @@ public final class ResolvedYaml {
         if (plan.tree() != null) {
             tree = tree.with(
                     new Entry(NOWHERE, "base", new Scalar(plan.tree().place(), plan.name())));
-            if (plan.tree().value() instanceof Mapping changes) {
-                for (Entry change : changes.entries()) {
-                    tree = Changes.apply(tree, change, problems);
-                }
+            for (Entry change : plan.changes()) {
+                tree = Changes.apply(tree, change, problems);
             }
         }
         return tree;
@@ -66,9 +63,8 @@ public final class ResolvedYaml {
                     : tree.with(new Entry(NOWHERE, "variants", new Mapping(NOWHERE, variants)));
         }
         if (selected.stream().noneMatch(Plan::isBase)) {
-            List<Tree> names = new ArrayList<>();
-            selected.forEach(plan -> names.add(new Scalar(NOWHERE, plan.name())));
-            tree = tree.with(new Entry(NOWHERE, "run", new Items(NOWHERE, names)));
+            tree = tree.with(new Trees(NOWHERE)
+                    .entry("run", selected.stream().map(Plan::name).toList()));
         }
         return tree;
     }

@@ -12,7 +12,6 @@ import dev.anachron.scenario.Caption;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Published;
 import dev.anachron.scenario.Setup;
-import dev.anachron.text.Place;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +55,7 @@ public record VariantContent(
             if (then.isEmpty() || (then.isTolerable() && !today.isTolerable())) {
                 Problem first = today.all().iterator().next();
                 problems.notice(
-                        new Place(first.file(), first.line(), first.column()),
+                        first.place(),
                         "this does not fit protocol '" + profile.protocol() + "' of "
                                 + profile.name() + ", so the variant runs protocol '"
                                 + earlier.protocol() + "', as in earlier releases");

@@ -54,9 +54,7 @@ public final class VariantProblems {
                 && problem.text().contains(" is missing;")
                 && plans.stream().noneMatch(Plan::isBase)) {
             return new Problem(
-                    problem.file(),
-                    problem.line(),
-                    problem.column(),
+                    problem.place(),
                     problem.text()
                             + ". A variant replaces what it names; to change one setting, write its"
                             + " whole path, for example cluster.settings.reads: lease");
@@ -67,13 +65,11 @@ public final class VariantProblems {
         List<String> names = plans.stream().map(plan -> "'" + plan.name() + "'").toList();
         String where = (names.size() == 1 ? " (in variant " : " (in variants ")
                 + String.join(", ", names) + ")";
-        return new Problem(
-                problem.file(), problem.line(), problem.column(), problem.text() + where);
+        return new Problem(problem.place(), problem.text() + where);
     }
 
     private static boolean standsIn(Plan plan, Problem problem) {
-        Place place = new Place(problem.file(), problem.line(), problem.column());
-        return plan.tree() != null && contains(plan.tree().value(), place);
+        return plan.tree() != null && contains(plan.tree().value(), problem.place());
     }
 
     private static boolean contains(Tree tree, Place place) {

@@ -6,16 +6,14 @@ import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
-import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.Place;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +30,7 @@ public record WrittenFor(List<String> fingerprints) {
 
     private static final String SEED = "seed";
     private static final String EXPECT = "expect";
-    private static final Place NOWHERE = Place.option("");
+    private static final Trees TREES = new Trees(Place.option(""));
 
     /** The keys that decide what happens in a run. */
     private static final List<String> RUN = List.of(
@@ -45,9 +43,8 @@ public record WrittenFor(List<String> fingerprints) {
     /** All variants of a scenario as they are. Mistakes in it are reported when it is loaded. */
     public static WrittenFor of(Mapping root) {
         Problems ignored = new Problems();
-        Fields top = Fields.of(root, "a scenario", ScenarioReader.KEYS, ignored);
         List<String> all = new ArrayList<>();
-        for (Plan plan : new ScenarioReader(Objects.requireNonNull(top)).plans()) {
+        for (Plan plan : new ScenarioReader(ScenarioReader.top(root, ignored)).plans()) {
             Mapping variant = ResolvedYaml.variant(root, plan, ignored);
             all.add(ofRun(variant));
             if (root.value(ScenarioReader.ANSWER_SURVIVES) != null) {
@@ -63,13 +60,11 @@ public record WrittenFor(List<String> fingerprints) {
                 List.of(top.read(ScenarioReader.WRITTEN_FOR, String::strip, "").split(" ", -1)));
     }
 
-    /** Reports paths of {@link #ScenarioReader.ANSWER_SURVIVES} that cannot be part of a run. */
+    /** Reports paths of {@link ScenarioReader#ANSWER_SURVIVES} that cannot be part of a run. */
     public static void check(Fields top) {
         for (Fields.Word path : survived(top.mapping(), top.problems())) {
             String first = Changes.split(path.text()).get(0);
-            if (!RUN.contains(first)) {
-                top.problems().unknown(path.place(), "key", first, RUN);
-            }
+            top.problems().checkName(path.place(), "key", first, RUN);
         }
     }
 
@@ -96,8 +91,7 @@ public record WrittenFor(List<String> fingerprints) {
 
     /** The scenario with these set-ups in it. */
     public Mapping in(Mapping root) {
-        return root.with(
-                new Entry(NOWHERE, ScenarioReader.WRITTEN_FOR, new Scalar(NOWHERE, text())));
+        return root.with(TREES.entry(ScenarioReader.WRITTEN_FOR, text()));
     }
 
     private static String ofRun(Mapping variant) {
@@ -109,15 +103,13 @@ public record WrittenFor(List<String> fingerprints) {
         Problems ignored = new Problems();
         Mapping open = variant;
         for (Fields.Word path : survived(root, ignored)) {
-            Entry any = new Entry(NOWHERE, path.text(), new Scalar(NOWHERE, "any"));
-            open = Changes.apply(open, any, ignored);
+            open = Changes.apply(open, TREES.entry(path.text(), "any"), ignored);
         }
         return fingerprint(open, Stream.concat(RUN.stream(), Stream.of(EXPECT)).toList());
     }
 
     private static List<Fields.Word> survived(Mapping root, Problems problems) {
-        Tree paths = root.value(ScenarioReader.ANSWER_SURVIVES);
-        return paths == null ? List.of() : Fields.words(paths, problems);
+        return Fields.words(root.value(ScenarioReader.ANSWER_SURVIVES), problems);
     }
 
     private static String fingerprint(Mapping variant, List<String> keys) {

@@ -7,6 +7,7 @@ import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.text.Place;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +38,7 @@ public final class Fields {
     public static @Nullable Fields ofMap(
             Tree tree, String what, List<String> keys, String example, Problems problems) {
         if (!(tree instanceof Mapping mapping)) {
-            String text = tree instanceof Scalar scalar ? String.valueOf(scalar.text()) : "";
-            boolean tight = text.matches("[\\w.-]+:[^\\s:/].*");
+            boolean tight = Tree.textOf(tree).matches("[\\w.-]+:[^\\s:/].*");
             problems.add(
                     tree.place(),
                     what + " is " + tree.kind()
@@ -49,10 +49,7 @@ public final class Fields {
         }
         boolean hasUnknownKey = false;
         for (Entry entry : mapping.entries()) {
-            if (!keys.contains(entry.key())) {
-                problems.unknown(entry.place(), "key", entry.key(), keys);
-                hasUnknownKey = true;
-            }
+            hasUnknownKey |= !problems.checkName(entry.place(), "key", entry.key(), keys);
         }
         return new Fields(mapping, hasUnknownKey, problems);
     }
@@ -61,6 +58,22 @@ public final class Fields {
     public static @Nullable Fields ofOptional(
             @Nullable Tree tree, String what, List<String> keys, Problems problems) {
         return tree == null ? none(problems) : of(tree, what, keys, problems);
+    }
+
+    /** The fields of the map under a key; none if it is missing, or if it is no map, which is reported. */
+    public Fields section(String key, List<String> keys) {
+        Fields section = ofOptional(find(key), "'" + key + "'", keys, problems);
+        return section == null ? none(problems) : section;
+    }
+
+    /** Reads each map of the list under a key, and reports all other items. */
+    public void eachMap(String key, String what, List<String> keys, Consumer<Fields> reader) {
+        for (Tree item : itemsOnly(find(key), "'" + key + "'", problems)) {
+            Fields fields = of(item, what, keys, problems);
+            if (fields != null) {
+                reader.accept(fields);
+            }
+        }
     }
 
     /** No fields, so that each has its default. */
@@ -112,10 +125,29 @@ public final class Fields {
         return value;
     }
 
+    /** The entry with one of these keys; null for none or several, which is reported after the words of the rule. */
+    public @Nullable Entry exactlyOne(List<String> keys, String rule) {
+        List<Entry> given = mapping.entries().stream()
+                .filter(entry -> !entry.value().isNothing() && keys.contains(entry.key()))
+                .toList();
+        if (given.size() == 1) {
+            return given.get(0);
+        }
+        missing(
+                place(),
+                rule + ", not " + given.size() + "; expected one of " + String.join(", ", keys));
+        return null;
+    }
+
+    /** A single value; null if it is missing or wrong. */
+    public <T> @Nullable T optional(String key, Format<T> format) {
+        Tree value = find(key);
+        return value == null ? null : scalar(value, format, problems);
+    }
+
     /** A single value; the fallback if it is missing or wrong. */
     public <T> T read(String key, Format<T> format, T fallback) {
-        Tree value = find(key);
-        T read = value == null ? null : scalar(value, format, problems);
+        T read = optional(key, format);
         return read == null ? fallback : read;
     }
 
@@ -149,6 +181,39 @@ public final class Fields {
         return null;
     }
 
+    /** As {@link #scalar}, for the key of an entry. */
+    public static @Nullable String key(Entry entry, Format<String> format, Problems problems) {
+        return scalar(new Scalar(entry.place(), entry.key()), format, problems);
+    }
+
+    /** One of these names; null for any other value, which is reported. */
+    public static @Nullable String name(
+            Tree tree, String what, List<String> possible, Problems problems) {
+        String name = scalar(tree, text -> text, problems);
+        return name != null && problems.checkName(tree.place(), what, name, possible) ? name : null;
+    }
+
+    /** The values of {@link #items}, without those that cannot be read. */
+    public static <T> List<T> scalars(@Nullable Tree tree, Format<T> format, Problems problems) {
+        List<T> values = new ArrayList<>();
+        for (Tree item : items(tree)) {
+            T value = scalar(item, format, problems);
+            if (value != null) {
+                values.add(value);
+            }
+        }
+        return values;
+    }
+
+    /** The entries of a map whose keys the author chooses; none if it is no map, which is reported. */
+    public static List<Entry> entries(
+            @Nullable Tree tree, String what, String expected, Problems problems) {
+        if (tree != null && !(tree instanceof Mapping)) {
+            problems.wrongKind(tree, what, expected);
+        }
+        return Tree.entriesOf(tree);
+    }
+
     /** A hint for a text that YAML has read as a map with one key. */
     private static String quotes(Tree tree) {
         if (!(tree instanceof Mapping map) || map.entries().size() != 1) {
@@ -169,21 +234,16 @@ public final class Fields {
 
     /** A hint for a list of two numbers, which may be meant as a range. */
     private static String range(Tree tree) {
-        List<Tree> items = tree instanceof Items list ? list.items() : List.of();
-        boolean numbers = items.size() == 2
-                && items.stream()
-                        .allMatch(item -> item instanceof Scalar scalar
-                                && scalar.text() != null
-                                && scalar.text().matches("\\d.*"));
-        return numbers
-                ? ", or " + ((Scalar) items.get(0)).text() + ".." + ((Scalar) items.get(1)).text()
-                        + " for a range"
-                : "";
+        List<String> ends = items(tree).stream().map(Tree::textOf).toList();
+        boolean numbers = ends.size() == 2 && ends.stream().allMatch(end -> end.matches("\\d.*"));
+        return numbers ? ", or " + String.join("..", ends) + " for a range" : "";
     }
 
     /** The items of a list. A single value counts as a list of one. */
-    public static List<Tree> items(Tree tree) {
-        return tree instanceof Items items ? items.items() : List.of(tree);
+    public static List<Tree> items(@Nullable Tree tree) {
+        return tree instanceof Items items
+                ? items.items()
+                : tree == null ? List.of() : List.of(tree);
     }
 
     /** The items of a list; empty if the tree is not a list, which is reported. */
@@ -191,12 +251,12 @@ public final class Fields {
         if (tree == null || tree instanceof Items) {
             return tree == null ? List.of() : ((Items) tree).items();
         }
-        problems.add(tree.place(), what + " is " + tree.kind() + "; expected a list");
+        problems.wrongKind(tree, what, "a list");
         return List.of();
     }
 
     /** The words of a list, or a single word, in order. Words that cannot be read are missing. */
-    public static List<Word> words(Tree tree, Problems problems) {
+    public static List<Word> words(@Nullable Tree tree, Problems problems) {
         List<Word> words = new ArrayList<>();
         for (Tree item : items(tree)) {
             String word = scalar(item, text -> text, problems);

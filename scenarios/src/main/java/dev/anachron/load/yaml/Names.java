@@ -4,6 +4,7 @@ import dev.anachron.text.Nearest;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Checks names. */
@@ -61,6 +62,14 @@ public final class Names {
                         "unknown value " + Text.quoted(text) + Nearest.expectation(text, words));
             }
             return text;
+        };
+    }
+
+    /** A format that accepts the name of one of these values. */
+    public static <T> Format<T> oneOf(List<T> values, Function<T, String> name) {
+        return text -> {
+            List<String> words = values.stream().map(name).toList();
+            return values.get(words.indexOf(oneOf(words).read(text)));
         };
     }
 

@@ -32,12 +32,12 @@ public final class Problems {
     private record WrittenKey(Place place, String name) {}
 
     public void add(Place place, String text) {
-        found.add(new Problem(place.file(), place.line(), place.column(), text));
+        found.add(new Problem(place, text));
     }
 
     /** Reports something that runs, but may not be what its author meant. */
     public void notice(Place place, String text) {
-        notices.add(new Problem(place.file(), place.line(), place.column(), text));
+        notices.add(new Problem(place, text));
     }
 
     /**
@@ -48,7 +48,7 @@ public final class Problems {
      */
     public void addUnlessLenient(Place place, String text) {
         add(place, text);
-        tolerable.add(new Problem(place.file(), place.line(), place.column(), text));
+        tolerable.add(new Problem(place, text));
     }
 
     /**
@@ -103,14 +103,24 @@ public final class Problems {
         Set<Problem> all = new LinkedHashSet<>(notices);
         unused.forEach((key, text) -> {
             if (!used.contains(key)) {
-                Place place = key.place();
-                all.add(new Problem(place.file(), place.line(), place.column(), text));
+                all.add(new Problem(key.place(), text));
             }
         });
-        return all.stream()
-                .map(one ->
-                        new Place(one.file(), one.line(), one.column()) + ": notice: " + one.text())
-                .toList();
+        return all.stream().map(one -> one.place() + ": notice: " + one.text()).toList();
+    }
+
+    /** Reports a list, a map or a single value in a place for another one of these. */
+    public void wrongKind(Tree tree, String what, String expected) {
+        add(tree.place(), what + " is " + tree.kind() + "; expected " + expected);
+    }
+
+    /** Returns whether a name is possible here, and reports it if not. */
+    public boolean checkName(Place place, String what, String name, List<String> possible) {
+        boolean known = possible.contains(name);
+        if (!known) {
+            unknown(place, what, name, possible);
+        }
+        return known;
     }
 
     /** Reports a name that is not possible here. */
@@ -163,7 +173,7 @@ public final class Problems {
         List<Problem> first = new ArrayList<>(all.subList(0, AT_MOST));
         Problem last = first.get(AT_MOST - 1);
         String more = "and " + (all.size() - AT_MOST) + " more problems";
-        first.add(new Problem(last.file(), last.line(), last.column(), more));
+        first.add(new Problem(last.place(), more));
         return first;
     }
 }

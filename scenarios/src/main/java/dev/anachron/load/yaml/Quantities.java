@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -305,6 +306,21 @@ public final class Quantities {
             throw new Malformed(Text.quoted(text) + " is too large; expected at most 2^63-1");
         }
         return number.longValueExact();
+    }
+
+    /** A whole number within bounds, both included; the message is for any other one. */
+    public static long whole(String text, long least, long most, Supplier<String> message)
+            throws Malformed {
+        long number = whole(text);
+        if (number < least || number > most) {
+            throw new Malformed(message.get());
+        }
+        return number;
+    }
+
+    /** Whole numbers from this one on. The message for a smaller one begins with its text. */
+    public static Format<Long> atLeast(long least, String message) {
+        return text -> whole(text, least, Long.MAX_VALUE, () -> Text.quoted(text) + " " + message);
     }
 
     /** A number with or without decimals. */

@@ -102,4 +102,23 @@ public sealed interface Tree {
     default boolean isNothing() {
         return this instanceof Scalar scalar && scalar.text() == null;
     }
+
+    /** The text of a single value; empty for anything else. */
+    static String textOf(@Nullable Tree tree) {
+        return tree instanceof Scalar scalar && scalar.text() != null ? scalar.text() : "";
+    }
+
+    /** The entries of a map; none for anything else. */
+    static List<Entry> entriesOf(@Nullable Tree tree) {
+        return tree instanceof Mapping mapping ? mapping.entries() : List.of();
+    }
+
+    static List<String> keysOf(@Nullable Tree tree) {
+        return entriesOf(tree).stream().map(Entry::key).toList();
+    }
+
+    /** The tree if it is a map; otherwise an empty map at this place. */
+    static Mapping mappingOf(@Nullable Tree tree, Place otherwise) {
+        return tree instanceof Mapping mapping ? mapping : new Mapping(otherwise, List.of());
+    }
 }

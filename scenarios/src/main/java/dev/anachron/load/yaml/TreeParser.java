@@ -108,7 +108,7 @@ public final class TreeParser {
         String text = source.text();
         if (text.length() > LARGEST) {
             problems.add(
-                    fixed != null ? fixed : new Place(source.name(), 1, 1),
+                    place(source, fixed, 1, 1),
                     "the file has " + text.length() + " characters; expected at most " + LARGEST);
             return null;
         }
@@ -149,9 +149,8 @@ public final class TreeParser {
         for (int i = 0; i < text.length(); ) {
             int character = text.codePointAt(i);
             if (!printable(character) && !(i == 0 && character == 0xFEFF)) {
-                Place place = fixed != null ? fixed : new Place(source.name(), line, column);
                 problems.add(
-                        place,
+                        place(source, fixed, line, column),
                         "the character " + Unicode.name(character)
                                 + " is not allowed; expected printable text in UTF-8"
                                 + (character == 0
@@ -161,9 +160,8 @@ public final class TreeParser {
             }
             String garbled = intact && character >= 0x80 ? Garbled.at(text, i) : "";
             if (!garbled.isEmpty()) {
-                Place place = fixed != null ? fixed : new Place(source.name(), line, column);
                 problems.notice(
-                        place,
+                        place(source, fixed, line, column),
                         "'" + garbled + "' was '" + Garbled.original(garbled)
                                 + "' before the file was read in one encoding and saved in another");
                 intact = false;
@@ -190,11 +188,8 @@ public final class TreeParser {
         int line = mistake != null ? mistake.line() : location == null ? 1 : location.getLineNr();
         int column =
                 mistake != null ? mistake.column() : location == null ? 1 : location.getColumnNr();
-        Place place = fixed != null
-                ? fixed
-                : new Place(source.name(), Math.max(1, line), Math.max(1, column));
         problems.add(
-                place,
+                place(source, fixed, line, column),
                 mistake != null
                         ? mistake.text()
                         : "this is not YAML: " + message.lines().findFirst().orElse(""));
@@ -389,14 +384,14 @@ public final class TreeParser {
     }
 
     private Place here() {
-        if (fixed != null) {
-            return fixed;
-        }
         TokenStreamLocation location = parser.currentTokenLocation();
-        return new Place(
-                source.name(),
-                Math.max(1, location.getLineNr()),
-                Math.max(1, location.getColumnNr()));
+        return place(source, fixed, location.getLineNr(), location.getColumnNr());
+    }
+
+    private static Place place(Source source, @Nullable Place fixed, int line, int column) {
+        return fixed != null
+                ? fixed
+                : new Place(source.name(), Math.max(1, line), Math.max(1, column));
     }
 
     // The characters of the source, for what the tokens do not tell

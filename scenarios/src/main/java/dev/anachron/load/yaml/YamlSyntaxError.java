@@ -1,5 +1,6 @@
 package dev.anachron.load.yaml;
 
+import dev.anachron.base.Counts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -310,13 +311,10 @@ record YamlSyntaxError(int line, int column, String text) {
             return new YamlSyntaxError(
                     line,
                     indent + 1,
-                    "this line is indented by " + spaces(indent) + ", the line above by "
-                            + spaces(indentOf(at(above)))
+                    "this line is indented by " + Counts.of(indent, "space")
+                            + ", the line above by "
+                            + Counts.of(indentOf(at(above)), "space")
                             + "; expected the same for keys of the same map");
-        }
-
-        private static String spaces(int count) {
-            return count == 1 ? "1 space" : count + " spaces";
         }
     }
 }
