@@ -1,10 +1,10 @@
 package dev.anachron.page;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.page.VariantView.Caption;
 import dev.anachron.page.VariantView.Parties;
 import dev.anachron.page.VariantView.Step;
 import dev.anachron.page.VariantView.Why;
-import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Steps.Told;
@@ -45,7 +45,7 @@ final class Captions {
 
     private static Step step(Told told) {
         return new Step(
-                TimeSpan.seconds(told.atNanos()),
+                SimTime.moment(told.atNanos()),
                 told.atNanos(),
                 told.operation(),
                 new Caption(told.caption()),

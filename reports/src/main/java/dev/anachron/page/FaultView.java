@@ -2,7 +2,6 @@ package dev.anachron.page;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.engine.Run;
-import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.report.FaultEffects;
 
 import java.util.List;
@@ -35,8 +34,8 @@ public record FaultView(
         meanwhile.keySet().removeAll(fault.effects().keySet());
         return new FaultView(
                 fault.what(),
-                TimeSpan.seconds(fault.atNanos()),
-                until(run, fault, TimeSpan.seconds(fault.untilNanos())),
+                SimTime.moment(fault.atNanos()),
+                until(run, fault, SimTime.moment(fault.untilNanos())),
                 fault.hadEffect() ? Badge.good("took effect") : Badge.bad("touched nothing"),
                 words(fault.effects()),
                 words(meanwhile));

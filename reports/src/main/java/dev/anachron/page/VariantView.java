@@ -3,6 +3,7 @@ package dev.anachron.page;
 import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
@@ -115,7 +116,7 @@ public record VariantView(
         /** One of a simulated run, whose times are shown in seconds. */
         static Step of(long atNanos, int operation, String text, List<NodeId> parties) {
             return new Step(
-                    TimeSpan.seconds(atNanos),
+                    SimTime.moment(atNanos),
                     atNanos,
                     operation,
                     Caption.NONE,

@@ -1,5 +1,6 @@
 package dev.anachron.report;
 
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
@@ -13,14 +14,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The promise that every run makes, whether or not its scenario names it. */
-public final class NoStorms implements Checker {
+public final class NoStorms extends AbstractChecker {
     public static final Checker CHECKER = new NoStorms();
 
     /** What a scenario expects unless it names this promise. */
     public static final Expectation EXPECTED =
             new Expectation(Storm.PROMISE, new Expectation.Holds(), Storm.PROMISE + ": holds");
 
-    private NoStorms() {}
+    private NoStorms() {
+        super(
+                Storm.PROMISE,
+                "Nodes do not keep themselves busy with a storm of messages or timers.");
+    }
 
     /** The checkers that users can name. */
     public static List<Checker> withAllCheckers() {
@@ -40,16 +45,6 @@ public final class NoStorms implements Checker {
                         ? Verdict.unknown("A storm stopped the run before its end.")
                         : verdict));
         return open;
-    }
-
-    @Override
-    public String name() {
-        return Storm.PROMISE;
-    }
-
-    @Override
-    public String promise() {
-        return "Nodes do not keep themselves busy with a storm of messages or timers.";
     }
 
     @Override

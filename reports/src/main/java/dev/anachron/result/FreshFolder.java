@@ -23,7 +23,7 @@ final class FreshFolder implements AutoCloseable {
     private final Path target;
     private final Path fresh;
     private final Path retired;
-    private final Thread cleaner = new Thread(this::end);
+    private final ShutdownHook cleaner;
     /**
      * All writers have the read lock. The clean-up after an interruption takes the write lock, and
      * no writer continues after it.
@@ -43,7 +43,7 @@ final class FreshFolder implements AutoCloseable {
         this.target = target;
         this.fresh = target.resolveSibling(hidden + ".new");
         this.retired = target.resolveSibling(hidden + ".old");
-        Runtime.getRuntime().addShutdownHook(cleaner);
+        this.cleaner = ShutdownHook.add(this::end);
     }
 
     /** Replaces the target by a folder with these files. */
@@ -188,11 +188,7 @@ final class FreshFolder implements AutoCloseable {
     @Override
     public void close() {
         end();
-        try {
-            Runtime.getRuntime().removeShutdownHook(cleaner);
-        } catch (IllegalStateException e) {
-            // Java is ending, and the folder is already deleted.
-        }
+        cleaner.remove();
     }
 
     /**

@@ -2,17 +2,15 @@ package dev.anachron.program;
 
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.text.Resources;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -119,13 +117,10 @@ final class GoOverlay {
         if (!syscalls.find()) {
             throw unknown(NETPOLL);
         }
-        try (InputStream clock =
-                Objects.requireNonNull(getClass().getResourceAsStream("clock.go.txt"))) {
-            files.put(
-                    "runtime/time_fake.go",
-                    new String(clock.readAllBytes(), StandardCharsets.UTF_8)
-                            .replace("SYSCALL_PACKAGE", syscalls.group(1)));
-        }
+        files.put(
+                "runtime/time_fake.go",
+                Resources.text(GoOverlay.class, "clock.go.txt")
+                        .replace("SYSCALL_PACKAGE", syscalls.group(1)));
         JsonObject overlay = new JsonObject();
         JsonObject replaced = overlay.putObject("Replace");
         for (Map.Entry<String, String> file : files.entrySet()) {

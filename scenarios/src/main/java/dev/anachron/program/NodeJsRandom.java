@@ -1,11 +1,11 @@
 package dev.anachron.program;
 
+import dev.anachron.text.Resources;
+
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 
 /** Seeds the random numbers of Node.js. It uses the environment, which also reaches a Node.js that a script starts. */
 final class NodeJsRandom {
@@ -16,9 +16,7 @@ final class NodeJsRandom {
     /** Writes the script that Node.js loads first into the folder of a run. */
     NodeJsRandom(Path folder) throws IOException {
         this.script = folder.resolve(SCRIPT).toAbsolutePath();
-        try (InputStream text = NodeJsRandom.class.getResourceAsStream(SCRIPT)) {
-            Files.copy(Objects.requireNonNull(text), script);
-        }
+        Files.writeString(script, Resources.text(NodeJsRandom.class, SCRIPT));
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.anachron.program;
 
 import dev.anachron.guest.Guest;
+import dev.anachron.text.Resources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
@@ -10,7 +10,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -59,8 +58,8 @@ final class VirtualClock {
         }
         Path source = folder.resolve("clock.c");
         Path library = folder.resolve("clock.so");
-        try (InputStream text = VirtualClock.class.getResourceAsStream("clock.c")) {
-            Files.write(source, Objects.requireNonNull(text).readAllBytes());
+        try {
+            Files.writeString(source, Resources.text(VirtualClock.class, "clock.c"));
             Process compiler = new ProcessBuilder(
                             "cc",
                             "-O2",

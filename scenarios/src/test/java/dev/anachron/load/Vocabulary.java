@@ -9,6 +9,7 @@ import dev.anachron.load.section.MessageTypes;
 import dev.anachron.load.section.NetworkReader;
 import dev.anachron.load.section.ScriptReader;
 import dev.anachron.load.systems.SystemProfile;
+import dev.anachron.load.yaml.Tree;
 import dev.anachron.spi.Protocol;
 import dev.anachron.text.Place;
 
@@ -55,8 +56,8 @@ public final class Vocabulary {
         Map<String, List<String>> options = new LinkedHashMap<>();
         profile.part("options")
                 .entries()
-                .forEach(option -> options.put(option.key(), ClusterReader.keysOf(option.value())));
-        List<String> isolation = ClusterReader.keysOf(profile.part("isolation"));
+                .forEach(option -> options.put(option.key(), Tree.keysOf(option.value())));
+        List<String> isolation = Tree.keysOf(profile.part("isolation"));
         if (!isolation.isEmpty()) {
             options.put("isolation", isolation);
         }

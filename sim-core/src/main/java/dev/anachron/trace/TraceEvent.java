@@ -191,10 +191,6 @@ public sealed interface TraceEvent {
      */
     record TimerFired(long atNanos, long dueNanos, NodeId node, Timer timer, int number, int cause)
             implements Input {
-        public TimerFired(long atNanos, long dueNanos, NodeId node, Timer timer) {
-            this(atNanos, dueNanos, node, timer, NO_INPUT, NO_INPUT);
-        }
-
         @Override
         public NodeId process() {
             return node;
@@ -220,10 +216,6 @@ public sealed interface TraceEvent {
 
     /** Data reached the disk. */
     record Saved(long atNanos, NodeId node, Durable durable, int cause) implements TraceEvent {
-        public Saved(long atNanos, NodeId node, Durable durable) {
-            this(atNanos, node, durable, NO_INPUT);
-        }
-
         @Override
         public String place() {
             return node.name();

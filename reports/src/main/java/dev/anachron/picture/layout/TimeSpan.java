@@ -41,11 +41,6 @@ public record TimeSpan(long fromNanos, long toNanos) {
 
     /** {@code 2.1 s to 2.7 s}, with three decimals. */
     public String text() {
-        return seconds(fromNanos) + " to " + seconds(toNanos);
-    }
-
-    /** An instant for the page: {@code 2.413 s}. */
-    public static String seconds(long atNanos) {
-        return SimTime.moment(atNanos);
+        return SimTime.moment(fromNanos) + " to " + SimTime.moment(toNanos);
     }
 }

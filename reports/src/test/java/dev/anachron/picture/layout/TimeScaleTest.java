@@ -37,6 +37,6 @@ class TimeScaleTest {
     @ParameterizedTest
     @CsvSource({"0,0.000 s", "2413499999,2.413 s", "2413500000,2.414 s", "61002000000,61.002 s"})
     void secondsHaveThreeDecimals(long nanos, String text) {
-        assertThat(TimeSpan.seconds(nanos)).isEqualTo(text);
+        assertThat(SimTime.moment(nanos)).isEqualTo(text);
     }
 }

@@ -8,7 +8,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.SteppedRun;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.real.process.Daemons;
+import dev.anachron.program.DaemonThreads;
 import dev.anachron.real.process.ServerProcess;
 import dev.anachron.real.system.RealCluster;
 import dev.anachron.real.system.ServerClient;
@@ -49,7 +49,8 @@ final class RealRun implements Observer {
     private final Plan plan;
     private final RealCluster cluster;
     private final List<NodeId> nodes;
-    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons::thread);
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(new DaemonThreads("anachron-real"));
     private final Map<NodeId, Fact.Role> roles = new ConcurrentHashMap<>();
     /** The servers that are paused or down. */
     private final Set<NodeId> stopped = ConcurrentHashMap.newKeySet();

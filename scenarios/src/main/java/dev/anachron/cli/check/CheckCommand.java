@@ -2,6 +2,7 @@ package dev.anachron.cli.check;
 
 import dev.anachron.cli.terminal.Browser;
 import dev.anachron.cli.terminal.Exit;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.histories.Format;
 import dev.anachron.histories.IllFormedHistoryException;
@@ -36,23 +37,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron check}: finds the promises that a history keeps. */
 @Command(
         name = "check",
         description = "Judges a history by all consistency models that need no other data.")
-public final class CheckCommand implements Callable<Integer> {
+public final class CheckCommand extends Subcommand {
     @Parameters(
             paramLabel = "HISTORY",
             description =
@@ -136,9 +133,6 @@ public final class CheckCommand implements Callable<Integer> {
                     "Open the report in the browser; without --out it goes to out/check/<file>.")
     boolean open;
 
-    @Spec
-    CommandSpec spec;
-
     /** Sentences about what was passed over, and how the history was understood. */
     private final List<String> notes = new ArrayList<>();
 
@@ -147,10 +141,9 @@ public final class CheckCommand implements Callable<Integer> {
         levels = levels.stream().map(LevelNames::ours).toList();
         levels.forEach(this::level);
         if (budget != null && budget < 1) {
-            throw new ParameterException(
-                    spec.commandLine(), "--budget " + budget + "; expected 1 or more");
+            throw usage("--budget " + budget + "; expected 1 or more");
         }
-        Terminal terminal = Terminal.of(spec.commandLine());
+        Terminal terminal = terminal();
         Path file = file();
         HistoryFile.As as = as();
         if (open && out == null) {
@@ -238,8 +231,7 @@ public final class CheckCommand implements Callable<Integer> {
     private void level(String name) {
         String stronger = LevelNames.stronger(name);
         if (stronger != null) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw usage(
                     "--level " + name + " is a level of Elle that is not judged here; it holds if "
                             + stronger + " does");
         }
@@ -250,11 +242,9 @@ public final class CheckCommand implements Callable<Integer> {
 
     private void ofSingleOperations(String level) {
         if (!HistoryJudgement.levels().contains(level)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--level " + level + " is a promise about transactions, and " + history
-                            + " has single operations; expected one of "
-                            + String.join(", ", HistoryJudgement.levels()));
+            throw usage("--level " + level + " is a promise about transactions, and " + history
+                    + " has single operations; expected one of "
+                    + String.join(", ", HistoryJudgement.levels()));
         }
     }
 
@@ -291,12 +281,10 @@ public final class CheckCommand implements Callable<Integer> {
         for (String name : levels) {
             String level = TransactionJudgement.level(name);
             if (level == null || !possible.contains(level)) {
-                throw new ParameterException(
-                        spec.commandLine(),
-                        "--level " + name + " is a promise about "
-                                + (level == null ? "single operations" : "banks") + ", and "
-                                + history + " has " + read.workload().title()
-                                + "; expected one of " + String.join(", ", possible));
+                throw usage("--level " + name + " is a promise about "
+                        + (level == null ? "single operations" : "banks") + ", and "
+                        + history + " has " + read.workload().title()
+                        + "; expected one of " + String.join(", ", possible));
             }
             asked.add(level);
         }
@@ -355,8 +343,7 @@ public final class CheckCommand implements Callable<Integer> {
 
     private void named(String what, String name, List<String> possible) {
         if (!possible.contains(name)) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw usage(
                     "unknown " + what + " '" + name + "'" + Nearest.expectation(name, possible));
         }
     }
@@ -367,10 +354,8 @@ public final class CheckCommand implements Callable<Integer> {
         boolean folder = Files.isDirectory(history);
         if (!folder && (name == null || !name.toString().equals(JepsenFolder.RESULT))) {
             if (variant != null) {
-                throw new ParameterException(
-                        spec.commandLine(),
-                        "--variant " + variant + ", but " + history
-                                + " is no result; only a result has variants");
+                throw usage("--variant " + variant + ", but " + history
+                        + " is no result; only a result has variants");
             }
             return history;
         }
@@ -385,8 +370,7 @@ public final class CheckCommand implements Callable<Integer> {
                 && parent != null
                 && !Files.exists(history.resolve(JepsenFolder.RESULT))
                 && Files.exists(parent.resolve(JepsenFolder.RESULT))) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw usage(
                     history + " is a part of a result; expected the result and --variant " + name);
         }
         return ofResult(history);

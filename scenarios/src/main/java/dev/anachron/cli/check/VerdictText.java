@@ -16,7 +16,6 @@ import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.VerdictColours;
 import dev.anachron.histories.Format;
 import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;
@@ -264,7 +263,7 @@ final class VerdictText {
         if (notJudged(verdict)) {
             return terminal.faint("not judged");
         }
-        return VerdictColours.of(terminal, verdict.status(), Judgement.word(verdict.status()))
+        return terminal.coloured(verdict.status(), Judgement.word(verdict.status()))
                 + (untested(verdict) ? ", untested" : "");
     }
 

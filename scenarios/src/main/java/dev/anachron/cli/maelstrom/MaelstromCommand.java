@@ -3,7 +3,7 @@ package dev.anachron.cli.maelstrom;
 import dev.anachron.cli.option.SweepArguments;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.guest.MisbehavedProgramException;
 import dev.anachron.load.Draft;
@@ -32,22 +32,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron maelstrom test}: takes Maelstrom's command line, and runs it as a scenario. */
 @Command(
         name = "maelstrom",
         description = "Tests a program as 'maelstrom test' does, in virtual time.")
-public final class MaelstromCommand implements Callable<Integer> {
+public final class MaelstromCommand extends Subcommand {
     /** Options of Jepsen that concern real machines or its own log. */
     private static final List<String> WITHOUT_EFFECT = List.of(
             "--username",
@@ -128,17 +124,14 @@ public final class MaelstromCommand implements Callable<Integer> {
     @Option(names = "--nodes-file", hidden = true)
     @SuppressWarnings("DoNotCallSuggester") // picocli calls it
     void nodesFile(String file) {
-        throw wrong("--nodes-file is not supported; expected --node-count, or the names in " + file
+        throw usage("--nodes-file is not supported; expected --node-count, or the names in " + file
                 + " after --nodes");
     }
-
-    @Spec
-    CommandSpec spec;
 
     @Override
     public Integer call() throws Exception {
         if (!verb.equals("test")) {
-            throw wrong("'" + verb + "' is not supported; expected 'anachron maelstrom test'"
+            throw usage("'" + verb + "' is not supported; expected 'anachron maelstrom test'"
                     + (verb.equals("serve") ? ", whose report.html needs no server" : ""));
         }
         TestOptions test = arguments.test();
@@ -162,11 +155,11 @@ public final class MaelstromCommand implements Callable<Integer> {
 
     private OwnProtocols program() {
         if (bin == null || !OwnProtocols.inUse().isEmpty()) {
-            throw wrong("expected the program to test as --bin FILE, and no --with");
+            throw usage("expected the program to test as --bin FILE, and no --with");
         }
         Program program = Program.in(bin);
         if (program == null) {
-            throw wrong("--bin " + bin + ": "
+            throw usage("--bin " + bin + ": "
                     + (Files.exists(bin)
                             ? "it is no program; expected an executable file, a script such as node.py, or a folder of sources in Go"
                             : "there is no such file or folder"));
@@ -178,7 +171,7 @@ public final class MaelstromCommand implements Callable<Integer> {
         try {
             return OwnProtocols.from(List.of(bin), words);
         } catch (UnusableProtocolException e) {
-            throw wrong("--bin " + bin + ": " + e.reason());
+            throw usage("--bin " + bin + ": " + e.reason());
         }
     }
 
@@ -186,7 +179,7 @@ public final class MaelstromCommand implements Callable<Integer> {
         try {
             return Draft.of(new MaelstromScenario(test, one).yaml()).load();
         } catch (InvalidScenarioException e) {
-            throw wrong(e.problems().stream()
+            throw usage(e.problems().stream()
                     .map(Problem::text)
                     .distinct()
                     .collect(Collectors.joining("\n")));
@@ -252,13 +245,5 @@ public final class MaelstromCommand implements Callable<Integer> {
     private void note(String clause) {
         terminal().err().println("Note: " + clause + ".");
         terminal().err().flush();
-    }
-
-    private ParameterException wrong(String message) {
-        return new ParameterException(spec.commandLine(), message);
-    }
-
-    private Terminal terminal() {
-        return Terminal.of(spec.commandLine());
     }
 }

@@ -1,22 +1,18 @@
 package dev.anachron.cli.result;
 
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.result.StoredResult;
 import dev.anachron.result.WholeFile;
 import dev.anachron.run.replay.Comparison;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code anachron compare}: finds the first difference between two runs, and compares their
@@ -30,7 +26,7 @@ import picocli.CommandLine.Spec;
                     + " the first, variant by variant. --twin runs a scenario with and without a"
                     + " change, and compares these runs."
         })
-public final class CompareCommand implements Callable<Integer> {
+public final class CompareCommand extends Subcommand {
     @Parameters(
             paramLabel = "RESULT",
             arity = "0..*",
@@ -50,24 +46,20 @@ public final class CompareCommand implements Callable<Integer> {
     @Mixin
     TwinArguments twin;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
         String complaint = twin.complaint(!results.isEmpty(), out != null);
         if (!complaint.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), complaint);
+            throw usage(complaint);
         }
         if (twin.scenario != null) {
             return twin.compare(terminal()) ? Exit.OK : Exit.NOT_MET;
         }
         if (results.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(), "missing RESULT, or --twin SCENARIO --set PATH=VALUE");
+            throw usage("missing RESULT, or --twin SCENARIO --set PATH=VALUE");
         }
         if (open && out == null) {
-            throw new ParameterException(spec.commandLine(), "--open needs a page: say --out FILE");
+            throw usage("--open needs a page: say --out FILE");
         }
         List<StoredResult> stored = new ArrayList<>();
         for (Path result : results) {
@@ -103,9 +95,5 @@ public final class CompareCommand implements Callable<Integer> {
     private static String run(StoredResult result) {
         return result.scenario() + " · seed " + result.seed() + " · Anachron " + result.version()
                 + " · " + result.folder();
-    }
-
-    private Terminal terminal() {
-        return Terminal.of(spec.commandLine());
     }
 }

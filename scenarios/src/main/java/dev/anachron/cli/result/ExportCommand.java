@@ -3,6 +3,7 @@ package dev.anachron.cli.result;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.LinesTo;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.Run;
 import dev.anachron.export.Export;
@@ -20,20 +21,16 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron export}: converts a result for other tools. */
 @Command(
         name = "export",
         description = "Converts a result to the format of another tool. This repeats the run.")
-public final class ExportCommand implements Callable<Integer> {
+public final class ExportCommand extends Subcommand {
     @Parameters(paramLabel = "RESULT", description = "A result folder or its result.json.")
     Path result;
 
@@ -61,12 +58,9 @@ public final class ExportCommand implements Callable<Integer> {
     @Nullable
     Path out;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
-        Terminal terminal = Terminal.of(spec.commandLine());
+        Terminal terminal = terminal();
         Export export = export();
         StoredResult stored = StoredResult.read(result);
         WholeFile file = out == null ? null : WholeFile.at(out);
@@ -98,8 +92,7 @@ public final class ExportCommand implements Callable<Integer> {
         return Exports.ALL.stream()
                 .filter(one -> one.name().equals(format))
                 .findFirst()
-                .orElseThrow(() -> new ParameterException(
-                        spec.commandLine(),
+                .orElseThrow(() -> usage(
                         "unknown format '" + format + "'" + Nearest.expectation(format, names)));
     }
 

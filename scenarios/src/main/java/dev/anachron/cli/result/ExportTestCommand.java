@@ -1,24 +1,21 @@
 package dev.anachron.cli.result;
 
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.result.KeptTest;
 import dev.anachron.result.StoredResult;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron export-test}: keeps a result as a test that must stay the same. */
 @Command(
         name = "export-test",
         description = "Keeps a result as a test, with its scenario, verdicts and events. 'anachron"
                 + " test' repeats it.")
-public final class ExportTestCommand implements Callable<Integer> {
+public final class ExportTestCommand extends Subcommand {
     @Parameters(paramLabel = "RESULT", description = "A result folder or its result.json.")
     Path result;
 
@@ -29,9 +26,6 @@ public final class ExportTestCommand implements Callable<Integer> {
     @Nullable
     Path out;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
         StoredResult stored = StoredResult.read(result);
@@ -39,7 +33,7 @@ public final class ExportTestCommand implements Callable<Integer> {
                 ? Path.of("tests", stored.scenario(), Long.toString(stored.seed()))
                 : out;
         KeptTest.keep(stored, folder);
-        Terminal.of(spec.commandLine()).out().println("Test: " + folder);
+        terminal().out().println("Test: " + folder);
         return Exit.OK;
     }
 }

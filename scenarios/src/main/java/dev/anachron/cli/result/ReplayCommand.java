@@ -2,6 +2,7 @@ package dev.anachron.cli.result;
 
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.Loaded;
 import dev.anachron.plugin.OwnProtocols;
@@ -12,24 +13,18 @@ import dev.anachron.run.replay.Regression;
 import dev.anachron.run.replay.Replay;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron replay}: repeats a run and compares the results. */
 @Command(name = "replay", description = "Repeats the run of a result and compares the hashes.")
-public final class ReplayCommand implements Callable<Integer> {
+public final class ReplayCommand extends Subcommand {
     @Parameters(paramLabel = "RESULT", description = "A result folder or its result.json.")
     Path result;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
-        Terminal terminal = Terminal.of(spec.commandLine());
+        Terminal terminal = terminal();
         StoredResult stored = StoredResult.read(result);
         boolean otherVersion = !stored.version().equals(Version.text());
         if (otherVersion) {

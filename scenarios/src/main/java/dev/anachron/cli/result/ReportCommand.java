@@ -2,7 +2,7 @@ package dev.anachron.cli.result;
 
 import dev.anachron.cli.option.ChartArguments;
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.result.Content;
 import dev.anachron.result.RenderedFiles;
 import dev.anachron.result.ReportJson;
@@ -12,15 +12,11 @@ import dev.anachron.result.WholeFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code anachron report}: creates the page and the charts of a stored result again, without a run.
@@ -32,7 +28,7 @@ import picocli.CommandLine.Spec;
             "Deletes charts that are no longer selected.",
             "For several results it creates one page, with their variants side by side."
         })
-public final class ReportCommand implements Callable<Integer> {
+public final class ReportCommand extends Subcommand {
     @Parameters(
             paramLabel = "RESULT",
             arity = "1..*",
@@ -54,13 +50,10 @@ public final class ReportCommand implements Callable<Integer> {
     @Mixin
     ChartArguments charts;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
         if (out != null && charts.given()) {
-            throw refused(
+            throw usage(
                     "--charts and --svg are for charts in the result; --out writes the page alone");
         }
         List<StoredResult> stored = new ArrayList<>();
@@ -68,7 +61,7 @@ public final class ReportCommand implements Callable<Integer> {
             stored.add(StoredResult.read(result));
         }
         Path page = stored.size() == 1 ? one(stored.get(0)) : several(stored);
-        SideBySide.present(page, open, Terminal.of(spec.commandLine()));
+        SideBySide.present(page, open, terminal());
         return Exit.OK;
     }
 
@@ -86,13 +79,9 @@ public final class ReportCommand implements Callable<Integer> {
 
     private Path several(List<StoredResult> stored) throws Exception {
         if (out == null) {
-            throw refused("several results make one page; say --out FILE");
+            throw usage("several results make one page; say --out FILE");
         }
         new SideBySide(stored).write(WholeFile.at(out), List.of());
         return out;
-    }
-
-    private ParameterException refused(String why) {
-        return new ParameterException(spec.commandLine(), why);
     }
 }

@@ -1,7 +1,7 @@
 package dev.anachron.cli.result;
 
 import dev.anachron.cli.terminal.Exit;
-import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.engine.SimulationException;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Problem;
@@ -15,20 +15,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron test}: repeats all runs that were kept as tests, and compares the results. */
 @Command(
         name = "test",
         description = "Runs every test in a folder and its subfolders, and reports every"
                 + " difference.")
-public final class TestCommand implements Callable<Integer> {
+public final class TestCommand extends Subcommand {
     @Parameters(paramLabel = "DIR", description = "A folder with tests.")
     Path folder;
 
@@ -38,9 +35,6 @@ public final class TestCommand implements Callable<Integer> {
             description = "Write the outcome as JUnit XML, too, for a build server.")
     @Nullable
     Path junit;
-
-    @Spec
-    CommandSpec spec;
 
     /**
      * The result of a test.
@@ -70,7 +64,7 @@ public final class TestCommand implements Callable<Integer> {
                     + ": has no test; 'anachron export-test RESULT --out " + folder
                     + "/NAME' puts one there");
         }
-        TestText text = new TestText(Terminal.of(spec.commandLine()));
+        TestText text = new TestText(terminal());
         List<TestResult> all = new ArrayList<>();
         for (Path test : tests) {
             all.add(results(test));

@@ -3,32 +3,27 @@ package dev.anachron.cli.result;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.Loaded;
 import dev.anachron.run.replay.FreshRun;
 import dev.anachron.run.replay.Verification;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron verify}: checks that repeated runs are equal. */
 @Command(
         name = "verify",
         description = "Runs a scenario twice here and once in a new Java process, and compares the"
                 + " runs.")
-public final class VerifyCommand implements Callable<Integer> {
+public final class VerifyCommand extends Subcommand {
     @Mixin
     ScenarioArguments arguments;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
-        Terminal terminal = Terminal.of(spec.commandLine());
+        Terminal terminal = terminal();
         return verify(
                 arguments.load(), FreshRun.class, terminal, arguments.headline(terminal, true));
     }

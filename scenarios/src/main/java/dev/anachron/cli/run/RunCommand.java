@@ -6,6 +6,7 @@ import dev.anachron.cli.terminal.Browser;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Layout;
+import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
@@ -34,18 +35,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code anachron run}: runs a scenario and writes the result to a folder. */
 @Command(name = "run", description = "Runs a scenario and writes its result folder.")
-public final class RunCommand implements Callable<Integer> {
+public final class RunCommand extends Subcommand {
     private static final String SIMULATOR = "simulator";
     private static final String REAL = "real";
     private static final String NO_FACTS =
@@ -115,9 +112,6 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     ChartArguments charts;
 
-    @Spec
-    CommandSpec spec;
-
     @Override
     public Integer call() throws Exception {
         checkOptions();
@@ -158,27 +152,19 @@ public final class RunCommand implements Callable<Integer> {
 
     private void checkOptions() {
         if (!on.equals(SIMULATOR) && !on.equals(REAL)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--on " + on + Nearest.expectation(on, List.of(REAL, SIMULATOR)));
+            throw usage("--on " + on + Nearest.expectation(on, List.of(REAL, SIMULATOR)));
         }
         if (runs != null && !on.equals(REAL)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--runs needs --on real; for many simulated runs, use 'anachron sweep'");
+            throw usage("--runs needs --on real; for many simulated runs, use 'anachron sweep'");
         }
         if (charts.lesson && noReport) {
-            throw new ParameterException(
-                    spec.commandLine(), "--lesson needs the report that --no-report leaves out");
+            throw usage("--lesson needs the report that --no-report leaves out");
         }
         if (open && noReport) {
-            throw new ParameterException(
-                    spec.commandLine(), "--open needs the report that --no-report leaves out");
+            throw usage("--open needs the report that --no-report leaves out");
         }
         if (noReport && charts.given()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--no-report leaves out the charts that --charts or --svg ask for");
+            throw usage("--no-report leaves out the charts that --charts or --svg ask for");
         }
         rendering();
     }
@@ -310,9 +296,5 @@ public final class RunCommand implements Callable<Integer> {
             return Path.of("out", name, seed);
         }
         return out.toString().isEmpty() ? Path.of(".") : out;
-    }
-
-    private Terminal terminal() {
-        return Terminal.of(spec.commandLine());
     }
 }

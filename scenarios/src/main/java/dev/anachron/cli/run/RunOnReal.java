@@ -25,13 +25,13 @@ import dev.anachron.run.real.RealServers;
 import dev.anachron.run.real.RealServersException;
 import dev.anachron.run.real.RealVariant;
 import dev.anachron.scenario.Scenario;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import picocli.CommandLine.ParameterException;
 
 /** {@code anachron run --on real}: runs each variant on real servers, and compares it with the simulation. */
 final class RunOnReal {
@@ -45,7 +45,7 @@ final class RunOnReal {
 
     RunOnReal(RunCommand options) {
         this.options = options;
-        this.terminal = Terminal.of(options.spec.commandLine());
+        this.terminal = options.terminal();
         this.runs = Objects.requireNonNullElse(options.runs, 1L);
     }
 
@@ -88,15 +88,12 @@ final class RunOnReal {
     private void checkOptions() {
         for (String option : ONLY_SIMULATED) {
             if (options.spec.commandLine().getParseResult().hasMatchedOption(option)) {
-                throw new ParameterException(
-                        options.spec.commandLine(),
+                throw options.usage(
                         option + " is for simulated runs; expected none with --on real");
             }
         }
         if (runs < 1 || runs > RUNS_AT_MOST) {
-            throw new ParameterException(
-                    options.spec.commandLine(),
-                    "--runs " + runs + "; expected 1 to " + RUNS_AT_MOST);
+            throw options.usage("--runs " + runs + "; expected 1 to " + RUNS_AT_MOST);
         }
     }
 

@@ -11,7 +11,6 @@ import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.cli.terminal.VerdictColours;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
 import dev.anachron.page.Findings;
@@ -223,7 +222,7 @@ public final class Transcript {
                 ? weakest(all, judged.verdicts())
                 : String.join(", ", all);
         if (!names.isEmpty()) {
-            field(Judgement.word(status), VerdictColours.of(terminal, status, names));
+            field(Judgement.word(status), terminal.coloured(status, names));
         }
     }
 
@@ -280,8 +279,7 @@ public final class Transcript {
     /** Prints a reason once, with all promises to which it applies. */
     private void reason(List<Finding> alike) {
         Verdict verdict = alike.get(0).verdict();
-        String word =
-                VerdictColours.of(terminal, verdict.status(), Judgement.word(verdict.status()));
+        String word = terminal.coloured(verdict.status(), Judgement.word(verdict.status()));
         String names = alike.stream().map(Finding::checker).collect(Collectors.joining(", "));
         layout.line("  ", names + " " + word + ": " + verdict.reason());
     }

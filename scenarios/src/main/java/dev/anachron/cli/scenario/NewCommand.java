@@ -9,13 +9,11 @@ import dev.anachron.result.CannotWriteException;
 import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
 import dev.anachron.text.Nearest;
+import dev.anachron.text.Resources;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -164,13 +162,9 @@ public final class NewCommand extends Subcommand {
         Files.writeString(to, filled(template));
     }
 
-    private String filled(String template) throws IOException {
-        try (InputStream text = NewCommand.class.getResourceAsStream("own/" + template + ".txt")) {
-            return new String(
-                            Objects.requireNonNull(text, template).readAllBytes(),
-                            StandardCharsets.UTF_8)
-                    .replace(TEMPLATE, type())
-                    .replace("template", name);
-        }
+    private String filled(String template) {
+        return Resources.text(NewCommand.class, "own/" + template + ".txt")
+                .replace(TEMPLATE, type())
+                .replace("template", name);
     }
 }

@@ -10,19 +10,19 @@ import picocli.CommandLine.Spec;
 @Command
 public abstract class Subcommand implements Callable<Integer> {
     @Spec
-    protected CommandSpec spec;
+    public CommandSpec spec;
 
-    protected final Terminal terminal() {
+    public final Terminal terminal() {
         return Terminal.of(spec.commandLine());
     }
 
     /** Prints a line on standard output. */
-    protected final void line(String text) {
+    public final void line(String text) {
         spec.commandLine().getOut().println(text);
     }
 
     /** The error for wrong arguments. */
-    protected final ParameterException usage(String why) {
+    public final ParameterException usage(String why) {
         return new ParameterException(spec.commandLine(), why);
     }
 }

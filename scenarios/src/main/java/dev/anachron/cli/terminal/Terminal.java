@@ -1,5 +1,6 @@
 package dev.anachron.cli.terminal;
 
+import dev.anachron.check.Verdict.Status;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -89,5 +90,14 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean colours) {
     public static String tooMuchMemory() {
         long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
         return "more memory than Java may take (" + mebibytes + " MiB)";
+    }
+
+    /** The text in the colour of a verdict. */
+    public String coloured(Status status, String text) {
+        return switch (status) {
+            case VALID -> good(text);
+            case INVALID -> bad(text);
+            case UNKNOWN -> doubtful(text);
+        };
     }
 }

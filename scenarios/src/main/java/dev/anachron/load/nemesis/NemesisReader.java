@@ -221,12 +221,12 @@ public final class NemesisReader {
     }
 
     static int between(String text, long low, long high) throws Malformed {
-        long number = Quantities.whole(text);
-        if (number < low || number > high) {
-            throw new Malformed(
-                    Text.quoted(text) + " is outside its bounds; expected " + low + " to " + high);
-        }
-        return (int) number;
+        return (int) Quantities.whole(
+                text,
+                low,
+                high,
+                () -> Text.quoted(text) + " is outside its bounds; expected " + low + " to "
+                        + high);
     }
 
     private static String survivors(String text) throws Malformed {
@@ -287,15 +287,9 @@ public final class NemesisReader {
         if (own == null) {
             return Nemesis.Swarm.NONE;
         }
-        List<Integer> nodes = new ArrayList<>();
         Tree sizes = own.find("nodes");
-        for (Tree item : sizes == null ? List.<Tree>of() : Fields.items(sizes)) {
-            Integer size = Fields.scalar(
-                    item, text -> between(text, 1, ClusterReader.NODES_AT_MOST), problems);
-            if (size != null) {
-                nodes.add(size);
-            }
-        }
+        List<Integer> nodes = Fields.scalars(
+                sizes, text -> between(text, 1, ClusterReader.NODES_AT_MOST), problems);
         refuseNothing(sizes, "size");
         Tree latencies = own.find("latency");
         refuseNothing(latencies, "latency");
@@ -303,7 +297,7 @@ public final class NemesisReader {
                 own.read("kinds", Names.oneOf(List.of("true", "false")), "false")
                         .equals("true"),
                 List.copyOf(nodes),
-                latencies == null ? List.of() : Fields.items(latencies),
+                Fields.items(latencies),
                 own.find("reads") == null
                         ? null
                         : own.read("reads", Dial.Unit::anyShare, new Span(0, 0)));

@@ -427,8 +427,4 @@ public final class ClusterReader {
         }
         return Quantities.positiveDuration(text);
     }
-
-    public static List<String> keysOf(@Nullable Tree tree) {
-        return Tree.keysOf(tree);
-    }
 }

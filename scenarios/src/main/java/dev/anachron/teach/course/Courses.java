@@ -12,10 +12,7 @@ import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.run.Embedded;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.anachron.text.Resources;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,16 +31,8 @@ public final class Courses {
      * @param scenarios the names of its scenarios
      */
     public static Syllabus shipped(List<String> scenarios) throws InvalidScenarioException {
-        return SyllabusReader.read(new Source(FILE, resource(FOLDER + FILE)), scenarios);
-    }
-
-    /** The text of a resource of this package; empty if there is none. */
-    static String resource(String name) {
-        try (InputStream in = Courses.class.getResourceAsStream(name)) {
-            return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return SyllabusReader.read(
+                new Source(FILE, Resources.text(Courses.class, FOLDER + FILE)), scenarios);
     }
 
     /** The file of the page with a lesson's exercises. */

@@ -3,6 +3,7 @@ package dev.anachron.teach.course;
 import dev.anachron.page.SiteView.Entry;
 import dev.anachron.page.SiteView.Link;
 import dev.anachron.page.SiteView.Saying;
+import dev.anachron.text.Resources;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +33,7 @@ public final class TextbookClaims {
 
     /** The statements about scenarios of the site. */
     static List<Saying> about(List<Entry> entries) {
-        return in(Courses.resource(FILE), entries);
+        return in(Resources.text(Courses.class, FILE), entries);
     }
 
     /** The statements in a Markdown page. */

@@ -3,7 +3,7 @@ package dev.anachron.check.coordination;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.ZnodeRequest;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -26,18 +26,14 @@ import java.util.TreeMap;
  * nothing of the client, for the whole time-out. The checker looks at the messages that the leader got, not at what it
  * remembers of them.
  */
-public final class SessionLifetime implements Checker {
+public final class SessionLifetime extends AbstractChecker {
     private static final String NOTHING = "Nothing to judge: no session ended by silence.";
 
-    @Override
-    public String name() {
-        return "session-lifetime";
-    }
-
-    @Override
-    public String promise() {
-        return "A coordination service ends a session only after its leader has heard nothing of the client for the"
-                + " whole time-out.";
+    public SessionLifetime() {
+        super(
+                "session-lifetime",
+                "A coordination service ends a session only after its leader has heard nothing of the client for the"
+                        + " whole time-out.");
     }
 
     @Override

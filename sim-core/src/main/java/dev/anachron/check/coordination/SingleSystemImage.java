@@ -6,7 +6,7 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.ZnodeRequest;
 import dev.anachron.base.ZnodeRequest.Verb;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -25,18 +25,14 @@ import org.jspecify.annotations.Nullable;
  * ZooKeeper's single system image: whichever server answers a client, it sees the tree as the log made it, and no older
  * state than before. The checker executes the log by itself and compares.
  */
-public final class SingleSystemImage implements Checker {
+public final class SingleSystemImage extends AbstractChecker {
     private static final String NOTHING = "Nothing to judge: no client read the tree.";
 
-    @Override
-    public String name() {
-        return "single-system-image";
-    }
-
-    @Override
-    public String promise() {
-        return "A client of a coordination service sees its tree as the log made it, and never an older state than"
-                + " before, whichever server answers.";
+    public SingleSystemImage() {
+        super(
+                "single-system-image",
+                "A client of a coordination service sees its tree as the log made it, and never an older state than"
+                        + " before, whichever server answers.");
     }
 
     @Override

@@ -18,14 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class Agreement extends Invariant {
     static final String NO_DECISION = "no node noted a decision";
 
-    @Override
-    public String name() {
-        return "agreement";
-    }
-
-    @Override
-    public String promise() {
-        return "No two nodes decide differently: one value is chosen for an instance.";
+    public Agreement() {
+        super("agreement", "No two nodes decide differently: one value is chosen for an instance.");
     }
 
     @Override

@@ -4,7 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Silence;
@@ -30,7 +30,7 @@ import java.util.List;
  *
  * <p>It is also lost if {@linkplain ObservedLosses reads prove that}, whatever the nodes have noted.
  */
-public final class Durability implements Checker {
+public final class Durability extends AbstractChecker {
     /** A verdict names at most this many lost writes. */
     private static final int EXAMPLES = 3;
 
@@ -41,14 +41,8 @@ public final class Durability implements Checker {
     private static final Question<Remains> REMAINS = Durability::remains;
     private static final Question<List<Operation>> BINDING = Durability::findBinding;
 
-    @Override
-    public String name() {
-        return "durability";
-    }
-
-    @Override
-    public String promise() {
-        return "No write that was acknowledged is lost.";
+    public Durability() {
+        super("durability", "No write that was acknowledged is lost.");
     }
 
     @Override
@@ -59,7 +53,7 @@ public final class Durability implements Checker {
     /** A transaction may concern several shards. */
     @Override
     public Verdict judge(Dossier run) {
-        return IsolationChecker.judges(run.history()) ? check(run) : Checker.super.judge(run);
+        return IsolationChecker.judges(run.history()) ? check(run) : super.judge(run);
     }
 
     private static List<Dossier> parts(Dossier run) {

@@ -12,14 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Election Safety: at most one node is elected leader in a term. */
 public final class ElectionSafety extends Invariant {
-    @Override
-    public String name() {
-        return "election-safety";
-    }
-
-    @Override
-    public String promise() {
-        return "At most one node becomes leader in a term.";
+    public ElectionSafety() {
+        super("election-safety", "At most one node becomes leader in a term.");
     }
 
     @Override

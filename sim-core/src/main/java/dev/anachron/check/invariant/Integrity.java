@@ -16,14 +16,10 @@ import org.jspecify.annotations.Nullable;
  * again, but no other one.
  */
 public final class Integrity extends Invariant {
-    @Override
-    public String name() {
-        return "integrity";
-    }
-
-    @Override
-    public String promise() {
-        return "A node decides once: it never changes its decision, not even by a crash.";
+    public Integrity() {
+        super(
+                "integrity",
+                "A node decides once: it never changes its decision, not even by a crash.");
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * A safety property of Raft (Ongaro and Ousterhout, 2014, figure 3) or of consensus. It is checked
  * at every event, by a small state machine that stops at the first fact that breaks it.
  */
-abstract class Invariant implements Checker {
+abstract class Invariant extends AbstractChecker {
+    Invariant(String name, String promise) {
+        super(name, promise);
+    }
+
     /** The state of the property during one run. */
     interface Watch {
         /**

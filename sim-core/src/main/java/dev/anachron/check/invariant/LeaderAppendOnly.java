@@ -11,14 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Leader Append-Only: a leader never overwrites or removes entries of its log, it only appends. */
 public final class LeaderAppendOnly extends Invariant {
-    @Override
-    public String name() {
-        return "leader-append-only";
-    }
-
-    @Override
-    public String promise() {
-        return "A leader only appends to its log: it never removes or overwrites an entry.";
+    public LeaderAppendOnly() {
+        super(
+                "leader-append-only",
+                "A leader only appends to its log: it never removes or overwrites an entry.");
     }
 
     @Override

@@ -43,14 +43,10 @@ public final class LeaderCompleteness extends Invariant {
         }
     }
 
-    @Override
-    public String name() {
-        return "leader-completeness";
-    }
-
-    @Override
-    public String promise() {
-        return "An entry committed in one term is in the log of every leader of a later term.";
+    public LeaderCompleteness() {
+        super(
+                "leader-completeness",
+                "An entry committed in one term is in the log of every leader of a later term.");
     }
 
     @Override

@@ -20,14 +20,10 @@ public final class LogMatching extends Invariant {
     /** The first fact about an entry, with the term of the entry before it. */
     private record Seen(Noted noted, Described content, long termBefore) {}
 
-    @Override
-    public String name() {
-        return "log-matching";
-    }
-
-    @Override
-    public String promise() {
-        return "Logs that share an entry of the same index and term are the same up to that entry.";
+    public LogMatching() {
+        super(
+                "log-matching",
+                "Logs that share an entry of the same index and term are the same up to that entry.");
     }
 
     @Override

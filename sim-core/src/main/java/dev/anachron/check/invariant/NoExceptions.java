@@ -1,6 +1,6 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.trace.NodeException;
@@ -8,18 +8,12 @@ import dev.anachron.trace.NodeException;
 import java.util.List;
 
 /** No node throws an exception or fails an assertion. */
-public final class NoExceptions implements Checker {
+public final class NoExceptions extends AbstractChecker {
 
     public static final String NAME = "no-exceptions";
 
-    @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public String promise() {
-        return "No node throws an exception or fails an assertion.";
+    public NoExceptions() {
+        super(NAME, "No node throws an exception or fails an assertion.");
     }
 
     @Override

@@ -17,15 +17,11 @@ import org.jspecify.annotations.Nullable;
  * it has no log. A snapshot never takes it back.
  */
 public final class StateMachineSafety extends Invariant {
-    @Override
-    public String name() {
-        return "state-machine-safety";
-    }
-
-    @Override
-    public String promise() {
-        return "No two nodes apply different entries at the same index, and each applies them in"
-                + " order.";
+    public StateMachineSafety() {
+        super(
+                "state-machine-safety",
+                "No two nodes apply different entries at the same index, and each applies them in"
+                        + " order.");
     }
 
     @Override

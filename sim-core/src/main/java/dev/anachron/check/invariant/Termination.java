@@ -3,7 +3,7 @@ package dev.anachron.check.invariant;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -30,18 +30,14 @@ import org.jspecify.annotations.Nullable;
  * for which a client has waited for a second since the last fault is decided, and what was decided a second
  * ago, every node that is up has decided.
  */
-public final class Termination implements Checker {
+public final class Termination extends AbstractChecker {
     private static final long DEADLINE_NANOS = SimTime.SECOND;
 
-    @Override
-    public String name() {
-        return "termination";
-    }
-
-    @Override
-    public String promise() {
-        return "A second after it was asked for, and after the last fault, every node that is up has"
-                + " decided.";
+    public Termination() {
+        super(
+                "termination",
+                "A second after it was asked for, and after the last fault, every node that is up has"
+                        + " decided.");
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.anachron.check.invariant;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.Checker;
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -19,15 +19,9 @@ import java.util.Set;
  * Validity: every decided value was proposed. A decided command must be one that a client had sent
  * by then.
  */
-public final class Validity implements Checker {
-    @Override
-    public String name() {
-        return "validity";
-    }
-
-    @Override
-    public String promise() {
-        return "Only what a client has asked for is decided.";
+public final class Validity extends AbstractChecker {
+    public Validity() {
+        super("validity", "Only what a client has asked for is decided.");
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Fact;
@@ -9,15 +9,9 @@ import dev.anachron.spi.Fact.Progress.Stage;
 import dev.anachron.trace.TraceEvent.Noted;
 
 /** The number of aborted transactions, which is the cost of isolation beside time. */
-public final class Aborts implements Measure {
-    @Override
-    public String name() {
-        return "aborts";
-    }
-
-    @Override
-    public String summary() {
-        return "How many attempts at transactions were aborted; their clients try again.";
+public final class Aborts extends AbstractMeasure {
+    public Aborts() {
+        super("aborts", "How many attempts at transactions were aborted; their clients try again.");
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 
 /**
  * The share of time in which clients were served, or would have been: the mean of the
@@ -10,16 +10,12 @@ import dev.anachron.check.Measure;
  * <p>It is a share of time, not of operations. A client that waits sends fewer operations, so a
  * share of operations would hide the longest outages.
  */
-public final class Availability implements Measure {
-    @Override
-    public String name() {
-        return "availability";
-    }
-
-    @Override
-    public String summary() {
-        return "The share of the clients' time, between 0 and 1, in which an operation was answered, or would"
-                + " have been if the client had asked. Long waits count against it, and so does time without a running node.";
+public final class Availability extends AbstractMeasure {
+    public Availability() {
+        super(
+                "availability",
+                "The share of the clients' time, between 0 and 1, in which an operation was answered, or would"
+                        + " have been if the client had asked. Long waits count against it, and so does time without a running node.");
     }
 
     @Override

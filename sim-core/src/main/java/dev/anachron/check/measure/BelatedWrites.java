@@ -3,8 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 
@@ -19,16 +19,12 @@ import java.util.Map;
  * unknown. Strict linearizability does not (Aguilera and Frølund, "Strict linearizability and the
  * power of aborting", 2003).
  */
-public final class BelatedWrites implements Measure {
-    @Override
-    public String name() {
-        return "belated-writes";
-    }
-
-    @Override
-    public String summary() {
-        return "How many writes took effect late: their client had given up, a read did not find them, and"
-                + " a later read did.";
+public final class BelatedWrites extends AbstractMeasure {
+    public BelatedWrites() {
+        super(
+                "belated-writes",
+                "How many writes took effect late: their client had given up, a read did not find them, and"
+                        + " a later read did.");
     }
 
     /** Goes back through time, so that each read is looked at once. */

@@ -1,8 +1,8 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -14,17 +14,13 @@ import java.util.List;
  * leader, if it needs one, and every operation called later succeeds. Operations that are still
  * open at the end of the run do not count as failed. Infinite if this never happened.
  */
-public final class ConvergedAfter implements Measure {
-    @Override
-    public String name() {
-        return "converged-after";
-    }
-
-    @Override
-    public String summary() {
-        return "How long after the last fault struck or healed until from then on there was a leader"
-                + " and every operation that was called ended well, in milliseconds; infinite when"
-                + " that never came.";
+public final class ConvergedAfter extends AbstractMeasure {
+    public ConvergedAfter() {
+        super(
+                "converged-after",
+                "How long after the last fault struck or healed until from then on there was a leader"
+                        + " and every operation that was called ended well, in milliseconds; infinite when"
+                        + " that never came.");
     }
 
     @Override

@@ -1,22 +1,18 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.SimTime;
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.staleness.Atomicity;
 
 /** The least Δ for which all registers are Δ-atomic (Golab, Li and Shah, PODC 2011). */
-public final class Delta implements Measure {
-    @Override
-    public String name() {
-        return "delta";
-    }
-
-    @Override
-    public String summary() {
-        return "How much earlier reads would have to begin for every register to be linearizable, in"
-                + " milliseconds: 0 if they are, infinite if a read returned a value that no client had"
-                + " asked to write. Only registers with unique values count.";
+public final class Delta extends AbstractMeasure {
+    public Delta() {
+        super(
+                "delta",
+                "How much earlier reads would have to begin for every register to be linearizable, in"
+                        + " milliseconds: 0 if they are, infinite if a read returned a value that no client had"
+                        + " asked to write. Only registers with unique values count.");
     }
 
     @Override

@@ -1,19 +1,13 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.Silence;
 
 /** The number of elections of a leader. */
-public final class Elections implements Measure {
-    @Override
-    public String name() {
-        return "elections";
-    }
-
-    @Override
-    public String summary() {
-        return "How many epochs (terms, views) had a leader; the shards' together.";
+public final class Elections extends AbstractMeasure {
+    public Elections() {
+        super("elections", "How many epochs (terms, views) had a leader; the shards' together.");
     }
 
     @Override

@@ -1,19 +1,15 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 
 /** The acknowledged additions that are missing in counters at the end. */
-public final class LostAdditions implements Measure {
-    @Override
-    public String name() {
-        return "lost-additions";
-    }
-
-    @Override
-    public String summary() {
-        return "By how much the last reads of counters fall short of the additions that had been acknowledged before"
-                + " them.";
+public final class LostAdditions extends AbstractMeasure {
+    public LostAdditions() {
+        super(
+                "lost-additions",
+                "By how much the last reads of counters fall short of the additions that had been acknowledged before"
+                        + " them.");
     }
 
     @Override

@@ -1,20 +1,16 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.lock.FencedWrites;
 
 /** The number of lost updates of clients that relied on a lock. */
-public final class LostUpdates implements Measure {
-    @Override
-    public String name() {
-        return "lost-updates";
-    }
-
-    @Override
-    public String summary() {
-        return "How many acknowledged writes under a lock were overwritten by a client that had read"
-                + " before them and written after them.";
+public final class LostUpdates extends AbstractMeasure {
+    public LostUpdates() {
+        super(
+                "lost-updates",
+                "How many acknowledged writes under a lock were overwritten by a client that had read"
+                        + " before them and written after them.");
     }
 
     @Override

@@ -1,20 +1,16 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.invariant.Durability;
 
 /** The number of acknowledged writes that were lost, as {@link Durability} defines it. */
-public final class LostWrites implements Measure {
-    @Override
-    public String name() {
-        return "lost-writes";
-    }
-
-    @Override
-    public String summary() {
-        return "How many acknowledged writes no correct replica has in the end, nor anything that overwrote"
-                + " them, and none will get back; or that reads prove to be gone.";
+public final class LostWrites extends AbstractMeasure {
+    public LostWrites() {
+        super(
+                "lost-writes",
+                "How many acknowledged writes no correct replica has in the end, nor anything that overwrote"
+                        + " them, and none will get back; or that reads prove to be gone.");
     }
 
     @Override

@@ -1,19 +1,15 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.history.Outcome;
 
 /** The number of messages per answered operation, including heartbeats and elections. */
-public final class MessagesPerOperation implements Measure {
-    @Override
-    public String name() {
-        return "messages-per-operation";
-    }
-
-    @Override
-    public String summary() {
-        return "How many messages were sent, those of clients included, for each operation that ended well.";
+public final class MessagesPerOperation extends AbstractMeasure {
+    public MessagesPerOperation() {
+        super(
+                "messages-per-operation",
+                "How many messages were sent, those of clients included, for each operation that ended well.");
     }
 
     @Override

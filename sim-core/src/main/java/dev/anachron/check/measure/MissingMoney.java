@@ -1,8 +1,8 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.Value;
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.txn.BankChecker;
 import dev.anachron.spi.FinalState;
 
@@ -10,16 +10,12 @@ import dev.anachron.spi.FinalState;
  * The money that transfers have lost at the end. A single read with a wrong total may only have
  * seen a part of a transfer; this money is really gone.
  */
-public final class MissingMoney implements Measure {
-    @Override
-    public String name() {
-        return "missing-money";
-    }
-
-    @Override
-    public String summary() {
-        return "How much less all accounts together hold after the last transfer than before the first one;"
-                + " negative if it is more.";
+public final class MissingMoney extends AbstractMeasure {
+    public MissingMoney() {
+        super(
+                "missing-money",
+                "How much less all accounts together hold after the last transfer than before the first one;"
+                        + " negative if it is more.");
     }
 
     @Override

@@ -1,20 +1,16 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.Value;
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.history.Operation;
 
 /** The greatest number of concurrent values that a store returned, for the client to merge. */
-public final class MostSiblings implements Measure {
-    @Override
-    public String name() {
-        return "siblings.max";
-    }
-
-    @Override
-    public String summary() {
-        return "The most values that a read returned at once, since the store could not say which was the newest.";
+public final class MostSiblings extends AbstractMeasure {
+    public MostSiblings() {
+        super(
+                "siblings.max",
+                "The most values that a read returned at once, since the store could not say which was the newest.");
     }
 
     @Override

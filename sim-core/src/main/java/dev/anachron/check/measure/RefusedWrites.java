@@ -1,21 +1,17 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 
 /** The number of writes that fencing refused. */
-public final class RefusedWrites implements Measure {
-    @Override
-    public String name() {
-        return "refused-writes";
-    }
-
-    @Override
-    public String summary() {
-        return "How many writes under a lock were refused, their fencing token being too old.";
+public final class RefusedWrites extends AbstractMeasure {
+    public RefusedWrites() {
+        super(
+                "refused-writes",
+                "How many writes under a lock were refused, their fencing token being too old.");
     }
 
     @Override

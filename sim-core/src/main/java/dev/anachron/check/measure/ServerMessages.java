@@ -1,8 +1,8 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.TraceEvent.Sent;
 
@@ -11,15 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Maelstrom's {@code msgs-per-op} of servers (its net/checker.clj). Its runs end with their last operation. */
-public final class ServerMessages implements Measure {
-    @Override
-    public String name() {
-        return "server-messages-per-operation";
-    }
-
-    @Override
-    public String summary() {
-        return "How many messages nodes and services sent to each other until the last operation ended, for each invoked operation.";
+public final class ServerMessages extends AbstractMeasure {
+    public ServerMessages() {
+        super(
+                "server-messages-per-operation",
+                "How many messages nodes and services sent to each other until the last operation ended, for each invoked operation.");
     }
 
     @Override

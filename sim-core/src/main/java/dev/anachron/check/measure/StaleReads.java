@@ -1,7 +1,7 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -9,18 +9,14 @@ import dev.anachron.check.staleness.Staleness;
  * How many reads were stale: a newer write had been committed or acknowledged when they began. While a
  * committed write is not yet acknowledged, linearizability allows the older value.
  */
-public final class StaleReads implements Measure {
-    @Override
-    public String name() {
-        return "stale-reads";
-    }
-
-    @Override
-    public String summary() {
-        return "How many reads returned a value that had been overwritten before they began; overwritten"
-                + " means that a newer write was committed, or its client was told that it had been"
-                + " done. A write may be committed before that, so a stale read need not break"
-                + " linearizability.";
+public final class StaleReads extends AbstractMeasure {
+    public StaleReads() {
+        super(
+                "stale-reads",
+                "How many reads returned a value that had been overwritten before they began; overwritten"
+                        + " means that a newer write was committed, or its client was told that it had been"
+                        + " done. A write may be committed before that, so a stale read need not break"
+                        + " linearizability.");
     }
 
     @Override

@@ -1,20 +1,16 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
 /** How far behind the worst read was, in writes. */
-public final class StaleVersions implements Measure {
-    @Override
-    public String name() {
-        return "staleness.versions.max";
-    }
-
-    @Override
-    public String summary() {
-        return "The most newer writes that a stale read missed; 0 if reads were made and none was stale.";
+public final class StaleVersions extends AbstractMeasure {
+    public StaleVersions() {
+        super(
+                "staleness.versions.max",
+                "The most newer writes that a stale read missed; 0 if reads were made and none was stale.");
     }
 
     @Override

@@ -1,19 +1,15 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 
 /** The amount by which counters exceed the sum of all additions at the end. */
-public final class SurplusAdditions implements Measure {
-    @Override
-    public String name() {
-        return "surplus-additions";
-    }
-
-    @Override
-    public String summary() {
-        return "By how much the last reads of counters exceed all additions that had been asked for before they came"
-                + " back: something was added twice.";
+public final class SurplusAdditions extends AbstractMeasure {
+    public SurplusAdditions() {
+        super(
+                "surplus-additions",
+                "By how much the last reads of counters exceed all additions that had been asked for before they came"
+                        + " back: something was added twice.");
     }
 
     @Override

@@ -3,23 +3,19 @@ package dev.anachron.check.measure;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 
 import java.util.List;
 import java.util.Map;
 
 /** The longest {@linkplain Outages outage} of one client. */
-public final class UnavailableFor implements Measure {
-    @Override
-    public String name() {
-        return "unavailable-for";
-    }
-
-    @Override
-    public String summary() {
-        return "The longest stretch in which one client got no answer, or would have got none if it had asked;"
-                + " with several shards, no answer from one of them.";
+public final class UnavailableFor extends AbstractMeasure {
+    public UnavailableFor() {
+        super(
+                "unavailable-for",
+                "The longest stretch in which one client got no answer, or would have got none if it had asked;"
+                        + " with several shards, no answer from one of them.");
     }
 
     @Override

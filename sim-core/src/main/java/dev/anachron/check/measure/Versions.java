@@ -1,7 +1,7 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.ProgramOrder;
 import dev.anachron.check.staleness.Atomicity;
 import dev.anachron.history.Operation;
@@ -12,18 +12,14 @@ import java.util.List;
  * A number k for which all registers are k-atomic (Golab, Li and Shah, PODC 2011), by the answers
  * to clients alone.
  */
-public final class Versions implements Measure {
-    @Override
-    public String name() {
-        return "k";
-    }
-
-    @Override
-    public String summary() {
-        return "How many of the latest versions suffice for every read of a register to return one of"
-                + " them, in an order that respects real time: exact for 1, which is linearizable, and"
-                + " for 2; above that fewer may suffice. Registers count whose written values are"
-                + " unique.";
+public final class Versions extends AbstractMeasure {
+    public Versions() {
+        super(
+                "k",
+                "How many of the latest versions suffice for every read of a register to return one of"
+                        + " them, in an order that respects real time: exact for 1, which is linearizable, and"
+                        + " for 2; above that fewer may suffice. Registers count whose written values are"
+                        + " unique.");
     }
 
     @Override

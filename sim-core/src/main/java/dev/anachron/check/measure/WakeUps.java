@@ -1,19 +1,15 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.coordination.Wakings;
 
 /** How often a watch woke a client. */
-public final class WakeUps implements Measure {
-    @Override
-    public String name() {
-        return "wake-ups";
-    }
-
-    @Override
-    public String summary() {
-        return "How often clients of a coordination service were told of a change that they watched for.";
+public final class WakeUps extends AbstractMeasure {
+    public WakeUps() {
+        super(
+                "wake-ups",
+                "How often clients of a coordination service were told of a change that they watched for.");
     }
 
     @Override

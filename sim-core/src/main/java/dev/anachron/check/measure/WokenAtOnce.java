@@ -1,19 +1,15 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Measure;
 import dev.anachron.check.coordination.Wakings;
 
 /** The size of the largest herd. */
-public final class WokenAtOnce implements Measure {
-    @Override
-    public String name() {
-        return "woken-at-once";
-    }
-
-    @Override
-    public String summary() {
-        return "The most clients that were told of one and the same change of a coordination service.";
+public final class WokenAtOnce extends AbstractMeasure {
+    public WokenAtOnce() {
+        super(
+                "woken-at-once",
+                "The most clients that were told of one and the same change of a coordination service.");
     }
 
     @Override

@@ -4,8 +4,6 @@ import dev.anachron.base.Digits;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Figure;
 
-import java.util.List;
-
 /** Shares and lists in the titles of charts. */
 public final class TitleWords {
     private TitleWords() {}
@@ -13,14 +11,6 @@ public final class TitleWords {
     /** {@code 3.6%}, {@code 38%}. */
     public static String percent(double percent) {
         return Digits.percent(percent, percent < 10 ? 1 : 0) + "%";
-    }
-
-    /** {@code a, b and c}. */
-    public static String list(List<String> parts) {
-        int last = parts.size() - 1;
-        return last < 1
-                ? String.join("", parts)
-                : String.join(", ", parts.subList(0, last)) + " and " + parts.get(last);
     }
 
     /** Both parts, with the separator only if neither is empty. */

@@ -1,9 +1,9 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.layout.TextWidth;
-import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Mark;
@@ -164,7 +164,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
                     Anchor.MIDDLE,
                     axis.left().get(i) + axis.width() / 2,
                     bottom + 16,
-                    TimeSpan.seconds(panels.get(i).atNanos()));
+                    SimTime.moment(panels.get(i).atNanos()));
         }
         return format.svg(canvas, bottom + 20, captions(panels));
     }

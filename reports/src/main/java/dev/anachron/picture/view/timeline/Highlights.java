@@ -44,7 +44,7 @@ public record Highlights(
 
     /** A time, or the number of an event in a history without times. */
     public String moment(long nanos) {
-        return timed() ? TimeSpan.seconds(nanos) : "event " + nanos / SimTime.MILLI;
+        return timed() ? SimTime.moment(nanos) : "event " + nanos / SimTime.MILLI;
     }
 
     public String text(TimeSpan span) {

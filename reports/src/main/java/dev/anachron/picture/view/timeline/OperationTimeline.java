@@ -2,6 +2,7 @@ package dev.anachron.picture.view.timeline;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
+import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Run.FaultReport;
@@ -269,9 +270,9 @@ public final class OperationTimeline {
         canvas.box(
                 Styles.OUTVOTED,
                 bar,
-                leader.node() + " was voted out at " + TimeSpan.seconds(since)
+                leader.node() + " was voted out at " + SimTime.moment(since)
                         + " and did not know it until "
-                        + TimeSpan.seconds(leader.span().toNanos()));
+                        + SimTime.moment(leader.span().toNanos()));
         if (bar.width() > 150) {
             canvas.text(
                     Styles.REIGN_LABEL.and(Styles.UNAWARE),

@@ -1,5 +1,7 @@
 package dev.anachron.browser.compile;
 
+import dev.anachron.text.Resources;
+
 import dev.anachron.protocol.Protocols;
 
 import org.teavm.model.BasicBlock;
@@ -37,7 +39,7 @@ import java.util.stream.Stream;
 
 /** Sends calls of the JDK to {@link StandIns}, and puts packaged files into them. */
 public final class Redirection implements TeaVMPlugin, ClassHolderTransformer {
-    private static final String FOLDER = "dev/anachron/load/";
+    private static final String FOLDER = "/dev/anachron/load/";
     private static final List<String> FILES = List.of(
             "measured/aws-2017.csv",
             "measured/azure-2026.csv",
@@ -160,7 +162,7 @@ public final class Redirection implements TeaVMPlugin, ClassHolderTransformer {
 
     private static String files() {
         return FILES.stream()
-                .map(name -> name.substring(name.indexOf('/') + 1) + "\0" + content(name))
+                .map(name -> name.substring(name.indexOf('/') + 1) + "\0" + Resources.text(Redirection.class, FOLDER + name))
                 .collect(Collectors.joining("\0"));
     }
 
@@ -187,12 +189,4 @@ public final class Redirection implements TeaVMPlugin, ClassHolderTransformer {
         }
     }
 
-    private static String content(String name) {
-        try (InputStream in =
-                Redirection.class.getClassLoader().getResourceAsStream(FOLDER + name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 }

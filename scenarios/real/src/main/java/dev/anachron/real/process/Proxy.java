@@ -2,6 +2,7 @@ package dev.anachron.real.process;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
+import dev.anachron.program.DaemonThreads;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -32,7 +33,8 @@ public final class Proxy implements AutoCloseable {
         long transitNanos(NodeId from, NodeId to);
     }
 
-    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons::thread);
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(new DaemonThreads("anachron-real"));
     private final Map<NodeId, ServerSocket> listeners = new LinkedHashMap<>();
     private final Map<NodeId, ServerProcess> servers = new ConcurrentHashMap<>();
     private volatile Links links = (from, to) -> 0;
@@ -110,7 +112,8 @@ public final class Proxy implements AutoCloseable {
 
     /** Carries one direction until its end, which travels as bytes do. */
     private void carry(Socket in, Socket out, NodeId from, NodeId to) {
-        ExecutorService inOrder = Executors.newSingleThreadExecutor(Daemons::thread);
+        ExecutorService inOrder =
+                Executors.newSingleThreadExecutor(new DaemonThreads("anachron-real"));
         byte[] buffer = new byte[CHUNK_BYTES];
         try (out) {
             out.setTcpNoDelay(true);

@@ -9,6 +9,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Windows;
@@ -22,21 +23,13 @@ import java.util.stream.IntStream;
  * A line with the share of the clients' time, window by window, in which operations succeeded or
  * would have.
  */
-public final class AvailabilityChart implements Chart {
-    @Override
-    public String name() {
-        return "availability";
-    }
-
-    @Override
-    public String title() {
-        return "Availability";
-    }
-
-    @Override
-    public String caption() {
-        return "The share of the clients' time, in each window, in which an operation was answered, or"
-                + " would have been. At the bottom no client could get an answer.";
+public final class AvailabilityChart extends AbstractChart implements Chart {
+    public AvailabilityChart() {
+        super(
+                "availability",
+                "Availability",
+                "The share of the clients' time, in each window, in which an operation was answered, or"
+                        + " would have been. At the bottom no client could get an answer.");
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Unit;
@@ -25,7 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A line for each node whose clock was wrong, with the error of the clock. */
-public final class ClockErrorChart implements Chart {
+public final class ClockErrorChart extends AbstractChart implements Chart {
     /** The error of a clock at a true instant; positive if it was ahead. */
     private record Off(long atNanos, long aheadNanos) {}
 
@@ -43,22 +44,14 @@ public final class ClockErrorChart implements Chart {
         }
     }
 
-    @Override
-    public String name() {
-        return "clock-error";
-    }
-
-    @Override
-    public String title() {
-        return "Believed time less true time";
-    }
-
-    @Override
-    public String caption() {
-        return "Above zero a node believes that it is later than it is, below zero earlier. A slope is"
-                + " a clock that runs too fast or too slow, a step one that was put wrong or right."
-                + " The wall clock's line is solid; the clock by which timers go is dashed where it"
-                + " shows something else. Nodes without a line have true clocks.";
+    public ClockErrorChart() {
+        super(
+                "clock-error",
+                "Believed time less true time",
+                "Above zero a node believes that it is later than it is, below zero earlier. A slope is"
+                        + " a clock that runs too fast or too slow, a step one that was put wrong or right."
+                        + " The wall clock's line is solid; the clock by which timers go is dashed where it"
+                        + " shows something else. Nodes without a line have true clocks.");
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Span;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
@@ -22,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A lane for each lease, with bars for the times in which its holder relied on it. */
-public final class LeasesChart implements Chart {
+public final class LeasesChart extends AbstractChart implements Chart {
     private record Name(NodeId holder, String what) implements Comparable<Name> {
         @Override
         public int compareTo(Name other) {
@@ -54,21 +55,13 @@ public final class LeasesChart implements Chart {
         }
     }
 
-    @Override
-    public String name() {
-        return "leases";
-    }
-
-    @Override
-    public String title() {
-        return "Who relied on a lease";
-    }
-
-    @Override
-    public String caption() {
-        return "Each bar is a time during which a node or client relied on a lease, or on a promise with an"
-                + " end, by its own clock. Where the bar turns orange, a clock that was right would have"
-                + " shown the end already; where a thin one follows, not yet.";
+    public LeasesChart() {
+        super(
+                "leases",
+                "Who relied on a lease",
+                "Each bar is a time during which a node or client relied on a lease, or on a promise with an"
+                        + " end, by its own clock. Where the bar turns orange, a clock that was right would have"
+                        + " shown the end already; where a thin one follows, not yet.");
     }
 
     /** None, since the page has bars of its own. */

@@ -3,6 +3,7 @@ package dev.anachron.picture.view.chart.cluster;
 import dev.anachron.base.NodeId;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.picture.view.chart.TitleWords;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Nodes, clients and links at the decisive moments, for slides. */
-public final class ClusterChart implements Chart {
+public final class ClusterChart extends AbstractChart implements Chart {
     /** More nodes would overlap. */
     private static final int NODES_AT_MOST = 12;
 
@@ -25,21 +26,13 @@ public final class ClusterChart implements Chart {
     private static final double HEIGHT = 370;
     private static final double GAP = 16;
 
-    @Override
-    public String name() {
-        return "cluster";
-    }
-
-    @Override
-    public String title() {
-        return "The cluster when it mattered";
-    }
-
-    @Override
-    public String caption() {
-        return "Nodes and clients before it went wrong and when it had. A strong frame: the node"
-                + " believes that it leads. A dashed line with a cross carries nothing. A diamond"
-                + " is a message on its way.";
+    public ClusterChart() {
+        super(
+                "cluster",
+                "The cluster when it mattered",
+                "Nodes and clients before it went wrong and when it had. A strong frame: the node"
+                        + " believes that it leads. A dashed line with a cross carries nothing. A diamond"
+                        + " is a message on its way.");
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
@@ -19,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A mark for each candidacy and each election, at the height of its term. */
-public final class ElectionsChart implements Chart {
+public final class ElectionsChart extends AbstractChart implements Chart {
     /** The greatest number of winners that are named. */
     private static final int NAMED = 12;
 
@@ -43,21 +44,13 @@ public final class ElectionsChart implements Chart {
         }
     }
 
-    @Override
-    public String name() {
-        return "elections";
-    }
-
-    @Override
-    public String title() {
-        return "Elections";
-    }
-
-    @Override
-    public String caption() {
-        return "Each hollow mark is a node that stood for election, each full one a node that won, as"
-                + " high as the term. Many hollow marks without a full one are elections without a"
-                + " winner: split votes, or a candidate that could not reach a majority.";
+    public ElectionsChart() {
+        super(
+                "elections",
+                "Elections",
+                "Each hollow mark is a node that stood for election, each full one a node that won, as"
+                        + " high as the term. Many hollow marks without a full one are elections without a"
+                        + " winner: split votes, or a candidate that could not reach a majority.");
     }
 
     @Override
@@ -68,29 +61,22 @@ public final class ElectionsChart implements Chart {
     @Override
     public Figure draw(Judged judged) {
         Votes votes = Votes.of(judged);
-        List<Series> series = new ArrayList<>();
-        if (!votes.stood().isEmpty()) {
-            List<Series.Point> stood =
-                    votes.stood().stream().map(ElectionsChart::point).toList();
-            series.add(new Series.Points(
-                    "stood for election", Role.PLAIN, Shape.HOLLOW_DIAMOND, stood));
-        }
-        if (!votes.won().isEmpty()) {
-            boolean named = votes.won().size() <= NAMED;
-            List<Series.Point> won = votes.won().stream()
-                    .map(span -> named ? point(span).noted(span.node().name()) : point(span))
-                    .toList();
-            series.add(new Series.Points("won", Role.LEADER, Shape.DIAMOND, won));
-        }
+        List<Series.Point> stood =
+                votes.stood().stream().map(ElectionsChart::point).toList();
+        boolean named = votes.won().size() <= NAMED;
+        List<Series.Point> won = votes.won().stream()
+                .map(span -> named ? point(span).noted(span.node().name()) : point(span))
+                .toList();
         String era = Roles.era(judged.run().trace());
-        return new Figure(
+        return OverTime.figure(
+                judged.run(),
                 heading(judged, votes),
-                OverTime.axis(judged.run()),
                 new Axis.Numbers(
                         era, "", Scale.LINEAR, 0, Math.max(FEWEST_TERMS, highest(votes) + 1)),
-                series,
-                OverTime.bands(judged.run()),
-                List.of());
+                Series.withMarks(
+                        new Series.Points(
+                                "stood for election", Role.PLAIN, Shape.HOLLOW_DIAMOND, stood),
+                        new Series.Points("won", Role.LEADER, Shape.DIAMOND, won)));
     }
 
     private static Series.Point point(RoleSpan span) {
@@ -115,10 +101,7 @@ public final class ElectionsChart implements Chart {
                         + Counts.of(votes.won().size(), "election", "elections") + " won; the last "
                         + Roles.era(judged.run().trace()) + " was "
                         + Digits.plain(highest(votes), 0);
-        return new Figure.Heading(
-                title() + " · " + judged.variant().name(),
-                words,
-                "Candidacies and elections won over time, by term: " + words + ".",
-                nothing ? words : "");
+        return summaryHeading(
+                judged, "Candidacies and elections won over time, by term", words, nothing);
     }
 }

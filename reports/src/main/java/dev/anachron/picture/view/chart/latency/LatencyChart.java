@@ -8,6 +8,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.OverTime;
@@ -21,22 +22,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A mark for each operation at its invocation, at the height of its latency. */
-public final class LatencyChart implements Chart {
-    @Override
-    public String name() {
-        return "latency";
-    }
-
-    @Override
-    public String title() {
-        return "Latency over time";
-    }
-
-    @Override
-    public String caption() {
-        return "Each mark is an operation, at the moment its client sent it and as high as the client"
-                + " waited. A cross got no answer. The lines are the median and the 99th percentile"
-                + " (p99), in which operations without an answer count as the slowest.";
+public final class LatencyChart extends AbstractChart implements Chart {
+    public LatencyChart() {
+        super(
+                "latency",
+                "Latency over time",
+                "Each mark is an operation, at the moment its client sent it and as high as the client"
+                        + " waited. A cross got no answer. The lines are the median and the 99th percentile"
+                        + " (p99), in which operations without an answer count as the slowest.");
     }
 
     @Override

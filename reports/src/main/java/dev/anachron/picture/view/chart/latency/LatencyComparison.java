@@ -4,11 +4,12 @@ import dev.anachron.base.Digits;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Quantiles;
 import dev.anachron.picture.view.chart.Quantiles.Sample;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.VariantRows;
+import dev.anachron.report.Enumerations;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 
@@ -21,7 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The median and p99 of each kind of operation in each variant. */
-public final class LatencyComparison implements Comparison {
+public final class LatencyComparison extends AbstractChart implements Comparison {
     /** Latencies that differ by a smaller factor are about the same. */
     private static final double DIFFERENT = 1.25;
 
@@ -31,21 +32,13 @@ public final class LatencyComparison implements Comparison {
     /** The operations of one kind in a variant. */
     private record Row(int lane, String variant, Latencies latencies) {}
 
-    @Override
-    public String name() {
-        return "latency-by-variant";
-    }
-
-    @Override
-    public String title() {
-        return "Latency by variant";
-    }
-
-    @Override
-    public String caption() {
-        return "Each line reaches from the median to the 99th percentile (p99). Operations without an"
-                + " answer count as the slowest. Dashes lead to the p99 that also counts the requests"
-                + " that waiting clients never sent.";
+    public LatencyComparison() {
+        super(
+                "latency-by-variant",
+                "Latency by variant",
+                "Each line reaches from the median to the 99th percentile (p99). Operations without an"
+                        + " answer count as the slowest. Dashes lead to the p99 that also counts the requests"
+                        + " that waiting clients never sent.");
     }
 
     @Override
@@ -147,11 +140,11 @@ public final class LatencyComparison implements Comparison {
         String what = "Over 1% of " + rows.get(0).latencies.kind().plural() + " "
                 + Latencies.fate(rows.stream().map(Row::latencies));
         if (hit.size() <= NAMED && hit.size() <= spared.size()) {
-            return what + " only in " + TitleWords.list(hit);
+            return what + " only in " + Enumerations.all(hit);
         }
         if (spared.size() <= NAMED) {
             return what + " in every variant"
-                    + (spared.isEmpty() ? "" : " except " + TitleWords.list(spared));
+                    + (spared.isEmpty() ? "" : " except " + Enumerations.all(spared));
         }
         return what + " in " + hit.size() + " of " + rows.size() + " variants";
     }

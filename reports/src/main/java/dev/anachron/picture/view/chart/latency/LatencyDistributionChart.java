@@ -7,6 +7,7 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.Quantiles;
@@ -18,27 +19,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A line for each kind of operation, with the percentiles of its latency. */
-public final class LatencyDistributionChart implements Chart {
+public final class LatencyDistributionChart extends AbstractChart implements Chart {
     private static final double LAST_PERCENTILE = 99.9;
 
     /** The distance between the crosses on a line, in nines. */
     private static final double CROSS_STEP = 0.1;
 
-    @Override
-    public String name() {
-        return "latency-distribution";
-    }
-
-    @Override
-    public String title() {
-        return "Latency by percentile";
-    }
-
-    @Override
-    public String caption() {
-        return "The height at 99 is the latency that 99 of 100 operations did not exceed. Operations"
-                + " without an answer count as the slowest, and have crosses. A dashed line also"
-                + " counts the requests that waiting clients never sent (coordinated omission).";
+    public LatencyDistributionChart() {
+        super(
+                "latency-distribution",
+                "Latency by percentile",
+                "The height at 99 is the latency that 99 of 100 operations did not exceed. Operations"
+                        + " without an answer count as the slowest, and have crosses. A dashed line also"
+                        + " counts the requests that waiting clients never sent (coordinated omission).");
     }
 
     @Override

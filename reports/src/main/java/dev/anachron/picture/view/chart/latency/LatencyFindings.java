@@ -9,6 +9,7 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Quantiles;
 import dev.anachron.picture.view.chart.Quantiles.Sample;
 import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.report.Enumerations;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -114,10 +115,10 @@ final class LatencyFindings {
                 .map(one -> Counts.grouped(
                         one.sent().count() + one.failed().size(), one.kind().noun()))
                 .toList();
-        return TitleWords.list(counts)
+        return Enumerations.all(counts)
                 + (troubles.isEmpty()
                         ? ", all answered."
-                        : ", of which " + TitleWords.list(troubles) + ".")
+                        : ", of which " + Enumerations.all(troubles) + ".")
                 + omission();
     }
 
@@ -145,8 +146,8 @@ final class LatencyFindings {
                         : "the " + one.kind().noun() + " p99 is "
                                 + one.due().p99().text())
                 .toList();
-        return " Waiting clients never sent about " + TitleWords.list(counts) + "; with those, "
-                + TitleWords.list(effects) + ".";
+        return " Waiting clients never sent about " + Enumerations.all(counts) + "; with those, "
+                + Enumerations.all(effects) + ".";
     }
 
     private Stream<Latencies> measured() {
@@ -161,7 +162,7 @@ final class LatencyFindings {
                 .toList();
         List<Operation> all =
                 kinds.stream().flatMap(one -> which.apply(one).stream()).toList();
-        String what = TitleWords.list(counts) + " " + verb;
+        String what = Enumerations.all(counts) + " " + verb;
         long disturbed = all.stream().filter(this::disturbed).count();
         if (disturbed > 0) {
             return what

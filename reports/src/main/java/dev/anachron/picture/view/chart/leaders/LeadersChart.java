@@ -11,6 +11,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Height;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.timeline.LeaderSpan;
@@ -23,25 +24,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** A lane for each node and a bar for each time that it took itself for the leader. */
-public final class LeadersChart implements Chart {
+public final class LeadersChart extends AbstractChart implements Chart {
     /** More shards are only counted in the subtitle. */
     private static final int SHARDS_AT_MOST = 6;
 
-    @Override
-    public String name() {
-        return "leaders";
-    }
-
-    @Override
-    public String title() {
-        return "Who believed itself leader";
-    }
-
-    @Override
-    public String caption() {
-        return "Each bar is a time during which a node took itself for the leader of a term. Where"
-                + " the bar turns grey, a later term already had a leader: the node was voted out"
-                + " and did not know.";
+    public LeadersChart() {
+        super(
+                "leaders",
+                "Who believed itself leader",
+                "Each bar is a time during which a node took itself for the leader of a term. Where"
+                        + " the bar turns grey, a later term already had a leader: the node was voted out"
+                        + " and did not know.");
     }
 
     @Override

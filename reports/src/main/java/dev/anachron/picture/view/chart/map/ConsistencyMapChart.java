@@ -8,6 +8,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.report.Judged;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The consistency models, each above those that it implies, with the verdicts of this run. */
-public final class ConsistencyMapChart implements Chart {
+public final class ConsistencyMapChart extends AbstractChart implements Chart {
     /** The colour and shape for a verdict. */
     private enum Standing {
         HELD("holds", Role.UPDATE, Shape.CIRCLE),
@@ -73,21 +74,13 @@ public final class ConsistencyMapChart implements Chart {
             place("monotonic-writes", 5.7, 0),
             place("writes-follow-reads", 8.2, 0));
 
-    @Override
-    public String name() {
-        return "consistency-map";
-    }
-
-    @Override
-    public String title() {
-        return "Which promises held";
-    }
-
-    @Override
-    public String caption() {
-        return "Each model implies those that its lines lead down to: what breaks one breaks all"
-                + " above it. A dashed frame proves nothing: undecided, or kept only because"
-                + " nothing here could have broken it.";
+    public ConsistencyMapChart() {
+        super(
+                "consistency-map",
+                "Which promises held",
+                "Each model implies those that its lines lead down to: what breaks one breaks all"
+                        + " above it. A dashed frame proves nothing: undecided, or kept only because"
+                        + " nothing here could have broken it.");
     }
 
     @Override

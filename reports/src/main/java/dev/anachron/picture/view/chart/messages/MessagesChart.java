@@ -12,6 +12,7 @@ import dev.anachron.picture.figure.Series.Point;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
@@ -31,26 +32,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The space-time diagram of messages between nodes and clients. */
-public final class MessagesChart implements Chart {
+public final class MessagesChart extends AbstractChart implements Chart {
     /** The share of the way after which the line of a lost message ends. */
     private static final double PART_OF_THE_WAY = 0.5;
 
-    @Override
-    public String name() {
-        return "messages";
-    }
-
-    @Override
-    public String title() {
-        return "Who said what to whom";
-    }
-
-    @Override
-    public String caption() {
-        return "A lane for each node and client, a line for each message from where and when it was"
-                + " sent to where and when it was taken up, around the moment that matters most. A"
-                + " dashed line with a cross was lost; a dashed line without one was still under"
-                + " way at the end. Where nodes count events, a number is the logical time of one.";
+    public MessagesChart() {
+        super(
+                "messages",
+                "Who said what to whom",
+                "A lane for each node and client, a line for each message from where and when it was"
+                        + " sent to where and when it was taken up, around the moment that matters most. A"
+                        + " dashed line with a cross was lost; a dashed line without one was still under"
+                        + " way at the end. Where nodes count events, a number is the logical time of one.");
     }
 
     @Override

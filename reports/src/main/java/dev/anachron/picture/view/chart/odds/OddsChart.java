@@ -9,6 +9,7 @@ import dev.anachron.picture.figure.Series.Point;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
@@ -21,25 +22,17 @@ import java.util.List;
  * The probability of a violation after each moment, as a line over true time. Each jump is labelled
  * with the event that caused it.
  */
-public final class OddsChart implements Chart {
+public final class OddsChart extends AbstractChart implements Chart {
     private static final double PERCENT = 100;
     private static final int LETTERS_AT_MOST = 44;
 
-    @Override
-    public String name() {
-        return "odds";
-    }
-
-    @Override
-    public String title() {
-        return "How likely it was, moment by moment";
-    }
-
-    @Override
-    public String caption() {
-        return "From each moment on, the run was repeated many times with other random numbers. The line"
-                + " is the share of these runs that break the same promise. If it jumps, that moment was"
-                + " decisive: a diamond names what happened.";
+    public OddsChart() {
+        super(
+                "odds",
+                "How likely it was, moment by moment",
+                "From each moment on, the run was repeated many times with other random numbers. The line"
+                        + " is the share of these runs that break the same promise. If it jumps, that moment was"
+                        + " decisive: a diamond names what happened.");
     }
 
     @Override

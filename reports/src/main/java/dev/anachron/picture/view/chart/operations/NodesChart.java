@@ -4,6 +4,7 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
@@ -12,22 +13,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A lane for each node with the operations that it answered. A history shows no more of its nodes. */
-public final class NodesChart implements Chart {
+public final class NodesChart extends AbstractChart implements Chart {
     private static final int NODES_AT_MOST = 24;
 
-    @Override
-    public String name() {
-        return "nodes";
-    }
-
-    @Override
-    public String title() {
-        return "Which node answered";
-    }
-
-    @Override
-    public String caption() {
-        return "Each node has a lane, with a bar for each operation that the history records for it.";
+    public NodesChart() {
+        super(
+                "nodes",
+                "Which node answered",
+                "Each node has a lane, with a bar for each operation that the history records for it.");
     }
 
     @Override

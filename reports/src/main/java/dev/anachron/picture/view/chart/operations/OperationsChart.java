@@ -12,6 +12,7 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Height;
 import dev.anachron.picture.figure.Series.Span;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.TitleWords;
@@ -29,7 +30,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /** A lane for each client with a bar for each operation, for slides. */
-public final class OperationsChart implements Chart {
+public final class OperationsChart extends AbstractChart implements Chart {
     private static final String STALE = "old value read";
     private static final int COLUMNS = 1000;
     private static final int RECORDED_CLIENTS_AT_MOST = 24;
@@ -47,21 +48,13 @@ public final class OperationsChart implements Chart {
                         <= RECORDED_CLIENTS_AT_MOST;
     }
 
-    @Override
-    public String name() {
-        return "operations";
-    }
-
-    @Override
-    public String title() {
-        return "What the clients saw";
-    }
-
-    @Override
-    public String caption() {
-        return "A lane for each client, a bar for each operation from question to answer. Thin bars"
-                + " under them did not succeed: no answer came, as after a time-out, so the"
-                + " outcome is unknown; or the operation failed and certainly had no effect.";
+    public OperationsChart() {
+        super(
+                "operations",
+                "What the clients saw",
+                "A lane for each client, a bar for each operation from question to answer. Thin bars"
+                        + " under them did not succeed: no answer came, as after a time-out, so the"
+                        + " outcome is unknown; or the operation failed and certainly had no effect.");
     }
 
     /** None, since the page has a more detailed timeline. */

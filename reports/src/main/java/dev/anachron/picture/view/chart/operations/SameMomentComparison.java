@@ -7,6 +7,7 @@ import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series.Span;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Decisive;
@@ -24,7 +25,7 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 
 /** The operations around a violation, in every variant on a common time axis. */
-public final class SameMomentComparison implements Comparison {
+public final class SameMomentComparison extends AbstractChart implements Comparison {
     private static final int VARIANTS_AT_MOST = 6;
     private static final int CLIENTS_AT_MOST = 2;
     private static final int OPERATIONS_AT_MOST = 24;
@@ -39,20 +40,12 @@ public final class SameMomentComparison implements Comparison {
     private static final List<Long> BEFORE_MILLIS =
             List.of(600L, 300L, 150L, 60L, 30L, 15L, 6L, 3L);
 
-    @Override
-    public String name() {
-        return "same-moment";
-    }
-
-    @Override
-    public String title() {
-        return "The moment it broke, in every variant";
-    }
-
-    @Override
-    public String caption() {
-        return "The clients that prove the violation, a lane for each in every variant, over the same"
-                + " time. The dashed line is where the promise broke.";
+    public SameMomentComparison() {
+        super(
+                "same-moment",
+                "The moment it broke, in every variant",
+                "The clients that prove the violation, a lane for each in every variant, over the same"
+                        + " time. The dashed line is where the promise broke.");
     }
 
     /** None, since the page shows the variants at any moment. */

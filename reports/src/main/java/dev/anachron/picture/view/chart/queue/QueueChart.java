@@ -7,6 +7,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Windows;
@@ -21,26 +22,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A line for each node with a long queue: how many requests it had not taken up. */
-public final class QueueChart implements Chart {
+public final class QueueChart extends AbstractChart implements Chart {
     /** A queue that is never longer than this is not worth a picture. */
     private static final int SHORT = 20;
 
     private static final List<Role> ROLES = List.of(Role.FIRST, Role.SECOND, Role.PLAIN);
 
-    @Override
-    public String name() {
-        return "queue";
-    }
-
-    @Override
-    public String title() {
-        return "Requests that wait";
-    }
-
-    @Override
-    public String caption() {
-        return "Each step is as high as the most requests that a node had not taken up in that window of"
-                + " time. A queue that does not get shorter after the fault is over keeps the service down.";
+    public QueueChart() {
+        super(
+                "queue",
+                "Requests that wait",
+                "Each step is as high as the most requests that a node had not taken up in that window of"
+                        + " time. A queue that does not get shorter after the fault is over keeps the service down.");
     }
 
     /** The longest queue of one node in each window. */

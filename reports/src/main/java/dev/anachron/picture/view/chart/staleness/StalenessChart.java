@@ -10,6 +10,7 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.PercentileLines;
@@ -21,22 +22,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A mark for each read, at the height of the time since its value had been overwritten. */
-public final class StalenessChart implements Chart {
-    @Override
-    public String name() {
-        return "staleness";
-    }
-
-    @Override
-    public String title() {
-        return "Staleness over time";
-    }
-
-    @Override
-    public String caption() {
-        return "Each mark is a read, at the moment its client sent it. Its staleness is the time since"
-                + " the value that it returned had been overwritten; fresh reads lie at zero. The"
-                + " lines are the median and the 99th percentile (p99) of the stale reads.";
+public final class StalenessChart extends AbstractChart implements Chart {
+    public StalenessChart() {
+        super(
+                "staleness",
+                "Staleness over time",
+                "Each mark is a read, at the moment its client sent it. Its staleness is the time since"
+                        + " the value that it returned had been overwritten; fresh reads lie at zero. The"
+                        + " lines are the median and the 99th percentile (p99) of the stale reads.");
     }
 
     @Override

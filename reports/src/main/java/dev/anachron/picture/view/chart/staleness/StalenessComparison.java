@@ -4,6 +4,7 @@ import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.VariantRows;
@@ -17,24 +18,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The share of stale reads in each variant, with their median and p99. */
-public final class StalenessComparison implements Comparison {
+public final class StalenessComparison extends AbstractChart implements Comparison {
     private record Row(String variant, StaleShare share) {}
 
-    @Override
-    public String name() {
-        return "staleness-by-variant";
-    }
-
-    @Override
-    public String title() {
-        return "Staleness by variant";
-    }
-
-    @Override
-    public String caption() {
-        return "Each line reaches from the median to the 99th percentile (p99) of a variant's stale"
-                + " reads. Staleness is the time since the value that a read returned had been"
-                + " overwritten.";
+    public StalenessComparison() {
+        super(
+                "staleness-by-variant",
+                "Staleness by variant",
+                "Each line reaches from the median to the 99th percentile (p99) of a variant's stale"
+                        + " reads. Staleness is the time since the value that a read returned had been"
+                        + " overwritten.");
     }
 
     @Override

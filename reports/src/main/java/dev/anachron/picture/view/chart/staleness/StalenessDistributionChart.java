@@ -8,6 +8,7 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.Quantiles;
@@ -19,25 +20,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A falling line with the share of reads that were staler than each length of time. */
-public final class StalenessDistributionChart implements Chart {
+public final class StalenessDistributionChart extends AbstractChart implements Chart {
     /** More steps would make no visible difference. */
     private static final int MOST_STEPS = 200;
 
-    @Override
-    public String name() {
-        return "staleness-distribution";
-    }
-
-    @Override
-    public String title() {
-        return "Distribution of staleness";
-    }
-
-    @Override
-    public String caption() {
-        return "The line gives the share of reads that were more out of date than the time below it."
-                + " It begins at the share of stale reads. Median and 99th percentile (p99) are"
-                + " those of the stale reads.";
+    public StalenessDistributionChart() {
+        super(
+                "staleness-distribution",
+                "Distribution of staleness",
+                "The line gives the share of reads that were more out of date than the time below it."
+                        + " It begins at the share of stale reads. Median and 99th percentile (p99) are"
+                        + " those of the stale reads.");
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Cell;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.picture.view.chart.TitleWords;
@@ -22,7 +23,7 @@ import java.util.Map;
  * The states of the nodes at the decisive moments: the ends of their logs, or their versions of
  * objects.
  */
-public final class StateChart implements Chart {
+public final class StateChart extends AbstractChart implements Chart {
     /** With more rows, texts would not fit. */
     private static final int NODES_AT_MOST = 9;
 
@@ -32,20 +33,12 @@ public final class StateChart implements Chart {
 
     private static final double GAP = 0.2;
 
-    @Override
-    public String name() {
-        return "state";
-    }
-
-    @Override
-    public String title() {
-        return "What each node had when it mattered";
-    }
-
-    @Override
-    public String caption() {
-        return "A row for each node, before it went wrong and when it had: the ends of the logs,"
-                + " coloured by term, or which version of each object it had.";
+    public StateChart() {
+        super(
+                "state",
+                "What each node had when it mattered",
+                "A row for each node, before it went wrong and when it had: the ends of the logs,"
+                        + " coloured by term, or which version of each object it had.");
     }
 
     @Override

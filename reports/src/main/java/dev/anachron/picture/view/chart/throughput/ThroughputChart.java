@@ -9,6 +9,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.TitleWords;
@@ -20,22 +21,14 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /** A line for each outcome, with the number of operations per second, window by window. */
-public final class ThroughputChart implements Chart {
-    @Override
-    public String name() {
-        return "throughput";
-    }
-
-    @Override
-    public String title() {
-        return "Operations a second";
-    }
-
-    @Override
-    public String caption() {
-        return "Each step is a window of time, as high as the number of operations that ended in it:"
-                + " successful (ok), failed without effect, or timed out with an unknown"
-                + " outcome. While the line of ok is at zero, no client was served.";
+public final class ThroughputChart extends AbstractChart implements Chart {
+    public ThroughputChart() {
+        super(
+                "throughput",
+                "Operations a second",
+                "Each step is a window of time, as high as the number of operations that ended in it:"
+                        + " successful (ok), failed without effect, or timed out with an unknown"
+                        + " outcome. While the line of ok is at zero, no client was served.");
     }
 
     @Override

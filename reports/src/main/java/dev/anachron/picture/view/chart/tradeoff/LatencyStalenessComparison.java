@@ -7,6 +7,7 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.Quantiles;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  * The latency and the staleness of each variant: the trade-off of Abadi's PACELC ("else latency or
  * consistency", 2012).
  */
-public final class LatencyStalenessComparison implements Comparison {
+public final class LatencyStalenessComparison extends AbstractChart implements Comparison {
     private static final double FEWEST = 3;
 
     /**
@@ -38,20 +39,12 @@ public final class LatencyStalenessComparison implements Comparison {
      */
     private record Place(String name, int number, Sample median, Sample p99, double staleMillis) {}
 
-    @Override
-    public String name() {
-        return "latency-staleness";
-    }
-
-    @Override
-    public String title() {
-        return "Latency against staleness of reads";
-    }
-
-    @Override
-    public String caption() {
-        return "Each mark is a variant: to the left its reads are fast, at the bottom they are fresh. It is at"
-                + " the median, and its line ends at the 99th percentile. At 0 no read was stale.";
+    public LatencyStalenessComparison() {
+        super(
+                "latency-staleness",
+                "Latency against staleness of reads",
+                "Each mark is a variant: to the left its reads are fast, at the bottom they are fresh. It is at"
+                        + " the median, and its line ends at the 99th percentile. At 0 no read was stale.");
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  * The curves of figure 6 in Bailis and others (2012): the share of reads that return a write, by
  * the time since its acknowledgement, with a curve for each variant and the published numbers.
  */
-public final class VisibilityComparison implements Comparison {
+public final class VisibilityComparison extends AbstractChart implements Comparison {
     private static final double P999 = 99.9;
     /** Above this percentage, there are too few stale reads. */
     private static final double TOP = 99.99;
@@ -80,24 +81,16 @@ public final class VisibilityComparison implements Comparison {
         }
     }
 
-    @Override
-    public String name() {
-        return "t-visibility";
-    }
-
-    @Override
-    public String title() {
-        return "How soon a write is seen";
-    }
-
-    @Override
-    public String caption() {
-        return "Each curve says how many in a hundred reads of a variant see a write when they begin so"
-                + " long after it was acknowledged, by the times for which the messages of its writes"
-                + " and reads were under way; each further nine has the same height. Circles are the"
-                + " reads that really began then. Diamonds are published: those on the line of 99.9"
-                + " were found by the first step of a sweep that looked good enough, and lie to the"
-                + " left of their curves.";
+    public VisibilityComparison() {
+        super(
+                "t-visibility",
+                "How soon a write is seen",
+                "Each curve says how many in a hundred reads of a variant see a write when they begin so"
+                        + " long after it was acknowledged, by the times for which the messages of its writes"
+                        + " and reads were under way; each further nine has the same height. Circles are the"
+                        + " reads that really began then. Diamonds are published: those on the line of 99.9"
+                        + " were found by the first step of a sweep that looked good enough, and lie to the"
+                        + " left of their curves.");
     }
 
     @Override
