@@ -69,7 +69,7 @@ public final class SiteFolder implements AutoCloseable {
             if (Files.isDirectory(child)
                     && ours.stream().anyMatch(file -> file.startsWith(path + "/"))) {
                 refuseOtherFiles(named, child, path + "/", ours);
-            } else if (!ours.contains(path)) {
+            } else if (!ours.contains(path) || Files.isDirectory(child)) {
                 throw new CannotWriteException(named + " holds '" + path
                         + "', which is no part of the site; move it, or choose another --out");
             }

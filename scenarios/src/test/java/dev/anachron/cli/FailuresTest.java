@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,5 +26,11 @@ class FailuresTest {
                         "Please report it",
                         "Java " + Runtime.version().feature());
         assertThat(text.toString().contains("\tat dev.anachron")).isEqualTo(debug);
+    }
+
+    @Test
+    void aWrongListOfNodesIsReportedEvenIfASettingCountsMore() {
+        Ran ran = Ran.of("run", "pbs-replicas", "--set", "cluster.nodes=[a, a]");
+        assertThat(ran.code()).as(ran.err()).isEqualTo(2);
     }
 }

@@ -124,7 +124,7 @@ class InstalledIT {
                 .contains(".SS shrink", "\\-\\-seeds");
         assertThat(root.resolve("share/bash-completion/completions/anachron"))
                 .content()
-                .contains("--no-report", "complete -F");
+                .contains("--no-report", "power-cut", "complete -F");
         try (Stream<Path> sources = Files.list(root.resolve("licences/sources"))) {
             assertThat(sources.map(path -> path.getFileName().toString()))
                     .singleElement()

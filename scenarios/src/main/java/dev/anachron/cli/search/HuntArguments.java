@@ -134,7 +134,7 @@ final class HuntArguments {
     static final class FaultNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return RandomFaultKind.OF_HUNT.stream().map(Enum::name).iterator();
+            return RandomFaultKind.OF_HUNT.stream().map(RandomFaultKind::text).iterator();
         }
     }
 

@@ -171,6 +171,12 @@ class SiteTest {
         assertRefused(site, "holds 'notes.txt', which is no part of the site");
         Files.move(site.resolve("notes.txt"), site.resolve("manual/guide/notes.txt"));
         assertRefused(site, "holds 'manual/guide/notes.txt', which is no part of the site");
+        Files.delete(site.resolve("new.html"));
+        Files.move(
+                site.resolve("manual/guide/notes.txt"),
+                Files.createDirectory(site.resolve("new.html")).resolve("notes.txt"));
+        assertRefused(site, "holds 'new.html', which is no part of the site");
+
         Path home = Files.createDirectory(folder.resolve("home"));
         Files.writeString(home.resolve("thesis.tex"), "dear");
         assertRefused(home, "is not empty and no site of Anachron");

@@ -65,7 +65,8 @@ final class Quorums {
 
     private static List<NodeId> stores(Deployment deployment) {
         int all = deployment.nodes().size();
-        return deployment.nodes().subList(0, (int) deployment.settings().number("stores", all));
+        return deployment.nodes().subList(0, (int)
+                Math.min(all, deployment.settings().number("stores", all)));
     }
 
     private Quorums(List<NodeId> ring, Regions regions, Settings settings) {
