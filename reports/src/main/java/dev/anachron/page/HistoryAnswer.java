@@ -2,6 +2,7 @@ package dev.anachron.page;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -11,7 +12,6 @@ import dev.anachron.check.lattice.LevelMap;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.Isolation;
 import dev.anachron.check.txn.IsolationChecker;
-import dev.anachron.report.Enumerations;
 import dev.anachron.report.HistoryReport;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;

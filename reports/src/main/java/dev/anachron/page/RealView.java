@@ -2,11 +2,11 @@ package dev.anachron.page;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.RealBesideSimulated;
-import dev.anachron.report.Enumerations;
 import dev.anachron.report.Judged;
 import dev.anachron.report.real.Quantity;
 import dev.anachron.report.real.RealComparison;

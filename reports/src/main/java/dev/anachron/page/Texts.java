@@ -2,10 +2,10 @@ package dev.anachron.page;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.History;
 import dev.anachron.history.Outcome;
-import dev.anachron.report.Enumerations;
 
 import java.util.List;
 import java.util.Locale;

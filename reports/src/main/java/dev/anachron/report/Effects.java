@@ -2,6 +2,7 @@ package dev.anachron.report;
 
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;

@@ -1,6 +1,7 @@
 package dev.anachron.report;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;

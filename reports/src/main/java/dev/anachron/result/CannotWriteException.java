@@ -1,6 +1,5 @@
 package dev.anachron.result;
 
-
 import java.io.IOException;
 import java.nio.file.Path;
 

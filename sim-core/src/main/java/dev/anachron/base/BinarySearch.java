@@ -1,8 +1,7 @@
 package dev.anachron.base;
 
-import java.util.function.IntPredicate;
-
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /** Searches lists and ranges in which a condition holds from some index on. */

@@ -1,7 +1,6 @@
 package dev.anachron.base;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The name of a party on the network: a node of the cluster or a client. */
@@ -50,13 +49,8 @@ public final class NodeId implements Comparable<NodeId> {
 
     /** {@code n1, n2 and n3}; {@code no node} if the list is empty. */
     public static String list(List<NodeId> parties) {
-        int last = parties.size() - 1;
-        if (last < 0) {
-            return "no node";
-        }
-        String first = parties.subList(0, last).stream()
-                .map(NodeId::name)
-                .collect(Collectors.joining(", "));
-        return (last == 0 ? "" : first + " and ") + parties.get(last);
+        return parties.isEmpty()
+                ? "no node"
+                : Enumerations.all(parties.stream().map(NodeId::name).toList());
     }
 }

@@ -2,6 +2,7 @@ package dev.anachron.explain;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Digits;
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -79,10 +80,7 @@ record ConclusionSentences(Notation say) {
                     + ".";
         }
         List<String> way = ways.get(0);
-        String all = way.size() == 1
-                ? way.get(0)
-                : String.join(", ", way.subList(0, way.size() - 1)) + " and "
-                        + way.get(way.size() - 1);
+        String all = Enumerations.all(way);
         if (!cause.complete()) {
             return Notation.capitalised(all) + (way.size() == 1 ? " is" : " together are")
                     + " enough for it; other faults may be, too.";

@@ -5,6 +5,7 @@ import static dev.anachron.cli.terminal.Layout.padded;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -24,7 +25,6 @@ import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.page.Findings;
-import dev.anachron.report.Enumerations;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.OverallVerdict;
 import dev.anachron.run.Judgement;

@@ -1,6 +1,6 @@
 package dev.anachron.cli.run;
 
-import dev.anachron.report.Enumerations;
+import dev.anachron.base.Enumerations;
 
 import java.io.IOException;
 import java.io.PrintWriter;

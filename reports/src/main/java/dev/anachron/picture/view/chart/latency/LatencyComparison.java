@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.chart.latency;
 
 import dev.anachron.base.Digits;
+import dev.anachron.base.Enumerations;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
@@ -9,7 +10,6 @@ import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Quantiles;
 import dev.anachron.picture.view.chart.Quantiles.Sample;
 import dev.anachron.picture.view.chart.VariantRows;
-import dev.anachron.report.Enumerations;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 

@@ -2,6 +2,7 @@ package dev.anachron.picture.view.chart.latency;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+import dev.anachron.base.Enumerations;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.chart.Durations;
@@ -9,7 +10,6 @@ import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Quantiles;
 import dev.anachron.picture.view.chart.Quantiles.Sample;
 import dev.anachron.picture.view.chart.TitleWords;
-import dev.anachron.report.Enumerations;
 
 import java.util.ArrayList;
 import java.util.Comparator;

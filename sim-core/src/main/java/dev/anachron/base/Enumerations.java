@@ -1,4 +1,4 @@
-package dev.anachron.report;
+package dev.anachron.base;
 
 import java.util.List;
 
