@@ -40,6 +40,7 @@ class PlayerTest {
         }
     }
 
+    @Tag("long-11")
     @Test
     void anAddressThatMeansNothingOpensThePageAsItIs(Screen screen) {
         String begin;

@@ -246,6 +246,7 @@ class HostedLibraryTest {
     }
 
     /** Rewriting leaves these two orders, and each is the same in every second process. */
+    @Tag("long-8")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',

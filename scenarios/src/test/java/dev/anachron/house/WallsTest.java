@@ -89,7 +89,7 @@ class WallsTest {
         "report,    sweep",
         "sweep,     report",
         "player,    codec report picture",
-        "picture,   codec report player",
+        "picture,   codec report sweep player",
         "page,      codec report sweep picture player",
         "result,    codec report sweep picture player page",
         "export,    codec result",

@@ -1,5 +1,6 @@
 package dev.anachron.browser;
 
+
 import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -10,7 +10,7 @@ class HuntingTest {
     @Test
     void theMedianIsThatOfAllFiveSeedsAlthoughLongSearchesAreCutOff() throws Exception {
         List<Double> needs = List.of(9.0, 2.0, 70.0, 4.0, 1.0);
-        Hunting.Search search = (seed, limit) -> needs.get((int) seed - 1) <= limit
+        Hunting.SeededSearch search = (seed, limit) -> needs.get((int) seed - 1) <= limit
                 ? needs.get((int) seed - 1)
                 : Double.POSITIVE_INFINITY;
         assertThat(Hunting.median(60, search)).isEqualTo(4.0);
