@@ -4,12 +4,15 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Told;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -161,7 +164,7 @@ public record Reply(String word, List<Part> parts, String more) {
         Judged first = report.variants().get(0);
         boolean demonstrates = first.variant().expectations().stream()
                 .anyMatch(one -> one.demand() instanceof Expectation.Violated);
-        if (!demonstrates || !report.scenario().claimsPossibility()) {
+        if (!demonstrates || !claimsPossibility(report.scenario())) {
             return "";
         }
         return switch (written.style()) {
@@ -172,5 +175,16 @@ public record Reply(String word, List<Part> parts, String more) {
                         : "Not in this run.";
             default -> "";
         };
+    }
+
+    /**
+     * Whether the author claims that something can happen, which a single run can prove. The format has no key for this: the
+     * question begins with {@code Can}, and the answer with {@code Yes.}
+     */
+    private static boolean claimsPossibility(Scenario scenario) {
+        return scenario.question().toLowerCase(Locale.ROOT).startsWith("can ")
+                && !scenario.told().answer().isEmpty()
+                && scenario.told().answer().get(0).parts().get(0) instanceof Sentence.Words words
+                && words.text().startsWith("Yes.");
     }
 }

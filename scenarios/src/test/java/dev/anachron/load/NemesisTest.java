@@ -60,7 +60,7 @@ class NemesisTest {
         for (RandomFaultKind kind : kinds) {
             TreeMap<String, Span> own = new TreeMap<>();
             own.put(Nemesis.LASTS, lasts);
-            kind.dials().forEach(dial -> own.put(dial.name(), dial.usual()));
+            kind.settings().forEach(setting -> own.put(setting.name(), setting.usual()));
             ranges.put(kind.text(), own);
         }
         Nemesis nemesis = new Nemesis(

@@ -1,7 +1,6 @@
 package dev.anachron.scenario;
 
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A question, and the set-ups that answer it.
@@ -37,17 +36,6 @@ public record Scenario(
             long seed,
             List<Variant> variants) {
         this(name, question, story, tags, seed, variants, Told.NOTHING);
-    }
-
-    /**
-     * Whether the author claims that something can happen, which a single run can prove. The format has no key for this: the
-     * question begins with {@code Can}, and the answer with {@code Yes.}
-     */
-    public boolean claimsPossibility() {
-        return question.toLowerCase(Locale.ROOT).startsWith("can ")
-                && !told.answer().isEmpty()
-                && told.answer().get(0).parts().get(0) instanceof Sentence.Words words
-                && words.text().startsWith("Yes.");
     }
 
     /**

@@ -173,7 +173,7 @@ public final class CheckCommand extends Subcommand {
         levels.forEach(this::ofSingleOperations);
         notes.addAll(read.notes());
         List<Finding> findings = HistoryJudgement.of(read, levels, budget).stream()
-                .map(new Hints(read)::addedTo)
+                .map(new ViolationHints(read)::addedTo)
                 .toList();
         return new JudgedFile(
                 findings,

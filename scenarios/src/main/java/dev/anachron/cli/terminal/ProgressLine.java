@@ -40,7 +40,7 @@ public final class ProgressLine {
         }
     }
 
-    /** The same, with a line for the log now and then if there is no terminal. */
+    /** Shows a bar on a terminal; without one, prints a line for the log now and then. */
     public void update(long done, long all, Supplier<String> text, Supplier<String> logged) {
         update(done, all, text);
         if (!terminal.colours() && nextIsDue()) {

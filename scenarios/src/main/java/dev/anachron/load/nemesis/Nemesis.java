@@ -51,7 +51,7 @@ public record Nemesis(
      * @param kinds whether each kind of fault is switched on or off
      * @param nodes the possible sizes of the cluster; empty to keep its size
      * @param latency the possible latencies; empty to keep those of the links
-     * @param reads the range for the share of reads, in units of a dial; null to keep the workloads
+     * @param reads the range for the share of reads, in units of a setting; null to keep the workloads
      */
     public record Swarm(
             boolean kinds,

@@ -118,7 +118,7 @@ public final class NemesisReader {
         Nemesis nemesis = new Nemesis(
                 from,
                 havoc,
-                kinds(fields.read("lasts", Dial.Unit.DURATION::read, LASTS)),
+                kinds(fields.read("lasts", DrawnSetting.Unit.DURATION::read, LASTS)),
                 every == null ? EVERY : new LatencyReader(problems).read(every, EVERY),
                 fields.read("at-once", NemesisReader::atOnce, AT_ONCE),
                 fields.read("survivors", NemesisReader::survivors, Nemesis.MAJORITY),
@@ -172,9 +172,13 @@ public final class NemesisReader {
                 ? Fields.ofOptional(null, what, keys, problems)
                 : Fields.ofMap(tree, what, keys, example(kind, lasts), problems);
         if (own != null) {
-            ranges.put(Nemesis.LASTS, own.read(Nemesis.LASTS, Dial.Unit.DURATION::read, lasts));
-            for (Dial dial : kind.dials()) {
-                ranges.put(dial.name(), own.read(dial.name(), dial.unit()::read, dial.usual()));
+            ranges.put(
+                    Nemesis.LASTS,
+                    own.read(Nemesis.LASTS, DrawnSetting.Unit.DURATION::read, lasts));
+            for (DrawnSetting setting : kind.settings()) {
+                ranges.put(
+                        setting.name(),
+                        own.read(setting.name(), setting.unit()::read, setting.usual()));
             }
         }
         return ranges;
@@ -191,18 +195,18 @@ public final class NemesisReader {
     private static List<Key> keys(RandomFaultKind kind) {
         List<Key> keys = new ArrayList<>(
                 List.of(new Key(Nemesis.LASTS, "How long this fault lasts: a range.")));
-        kind.dials()
-                .forEach(dial ->
-                        keys.add(new Key(dial.name(), "The range from which it is drawn.")));
+        kind.settings()
+                .forEach(setting ->
+                        keys.add(new Key(setting.name(), "The range from which it is drawn.")));
         return keys;
     }
 
     /** An example for the settings of a kind, with its default range. */
     private static String example(RandomFaultKind kind, Span lasts) {
-        Dial first = kind.dials().isEmpty()
-                ? new Dial(Nemesis.LASTS, Dial.Unit.DURATION, lasts)
-                : kind.dials().get(0);
-        Dial.Unit unit = first.unit();
+        DrawnSetting first = kind.settings().isEmpty()
+                ? new DrawnSetting(Nemesis.LASTS, DrawnSetting.Unit.DURATION, lasts)
+                : kind.settings().get(0);
+        DrawnSetting.Unit unit = first.unit();
         Span usual = first.usual();
         return "such as { " + first.name() + ": " + unit.text(usual.low()) + ".."
                 + unit.text(usual.high()) + " }";
@@ -300,6 +304,6 @@ public final class NemesisReader {
                 Fields.items(latencies),
                 own.find("reads") == null
                         ? null
-                        : own.read("reads", Dial.Unit::anyShare, new Span(0, 0)));
+                        : own.read("reads", DrawnSetting.Unit::anyShare, new Span(0, 0)));
     }
 }

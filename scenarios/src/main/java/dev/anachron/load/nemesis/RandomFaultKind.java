@@ -15,18 +15,18 @@ public enum RandomFaultKind {
     POWER_CUT(1, InNemesis.FOR_GOOD),
     TIMEOUT(8, InNemesis.UNUSED),
     PAUSE(3, InNemesis.FOR_GOOD),
-    LOSS(4, InNemesis.DISTURBS, Dial.SHARE),
-    DELAY(4, InNemesis.DISTURBS, Dial.BY),
-    DUPLICATE(3, InNemesis.DISTURBS, Dial.SHARE),
-    REORDER(1, InNemesis.DISTURBS, Dial.SHARE),
-    CLOCK(2, InNemesis.DISTURBS, Dial.DRIFT, Dial.JUMP),
-    DISK(1, InNemesis.TAKES_OUT, Dial.SLOW),
+    LOSS(4, InNemesis.DISTURBS, DrawnSetting.SHARE),
+    DELAY(4, InNemesis.DISTURBS, DrawnSetting.BY),
+    DUPLICATE(3, InNemesis.DISTURBS, DrawnSetting.SHARE),
+    REORDER(1, InNemesis.DISTURBS, DrawnSetting.SHARE),
+    CLOCK(2, InNemesis.DISTURBS, DrawnSetting.DRIFT, DrawnSetting.JUMP),
+    DISK(1, InNemesis.TAKES_OUT, DrawnSetting.SLOW),
     MEMBERSHIP(5, InNemesis.UNUSED),
     TRANSFER(3, InNemesis.UNUSED),
     BYZANTINE(15, InNemesis.UNUSED),
-    CORRUPT(0, InNemesis.DISTURBS, Dial.SHARE),
+    CORRUPT(0, InNemesis.DISTURBS, DrawnSetting.SHARE),
     JAM(0, InNemesis.TAKES_OUT),
-    SLOW(0, InNemesis.DISTURBS, Dial.TIMES);
+    SLOW(0, InNemesis.DISTURBS, DrawnSetting.TIMES);
 
     public static final List<RandomFaultKind> OF_HUNT =
             Stream.of(values()).filter(kind -> kind.weight > 0).toList();
@@ -51,12 +51,12 @@ public enum RandomFaultKind {
     private final String text = Spelling.of(this);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
-    private final List<Dial> dials;
+    private final List<DrawnSetting> settings;
 
-    RandomFaultKind(int weight, InNemesis inNemesis, Dial... dials) {
+    RandomFaultKind(int weight, InNemesis inNemesis, DrawnSetting... settings) {
         this.weight = weight;
         this.inNemesis = inNemesis;
-        this.dials = List.of(dials);
+        this.settings = List.of(settings);
     }
 
     /** Its key in {@code faults}. */
@@ -65,8 +65,8 @@ public enum RandomFaultKind {
     }
 
     /** The settings that a nemesis draws. */
-    public List<Dial> dials() {
-        return dials;
+    public List<DrawnSetting> settings() {
+        return settings;
     }
 
     /** Whether its victims are down or cut off, so that they are no survivors of a nemesis. */

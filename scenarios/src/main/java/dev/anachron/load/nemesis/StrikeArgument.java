@@ -14,7 +14,7 @@ import java.util.Objects;
  *
  * @param others the nodes that are not victims, in the scenario's order
  * @param forGood whether the strike lasts for ever
- * @param ranges by the names of dials
+ * @param ranges by the names of settings
  * @param random the stream of this strike for its kind
  */
 record StrikeArgument(
@@ -30,25 +30,25 @@ record StrikeArgument(
         return switch (kind) {
             case CRASH, PAUSE, POWER_CUT -> TREES.of(victims);
             case CORRUPT, DELAY, DUPLICATE, LOSS, REORDER ->
-                messages(kind.dials().get(0));
+                messages(kind.settings().get(0));
             case CLOCK -> clock();
             case DISK -> disk();
             case JAM -> TREES.map("from", victims);
             case PARTITION -> partition();
-            case SLOW -> TREES.map("on", victims, "times", drawn(Dial.TIMES));
+            case SLOW -> TREES.map("on", victims, "times", drawn(DrawnSetting.TIMES));
             default -> throw new IllegalArgumentException("no nemesis draws " + kind.text());
         };
     }
 
-    private String drawn(Dial dial) {
-        Span range = Objects.requireNonNull(ranges.get(dial.name()));
-        return dial.unit().text(random.child(dial.name()).between(range.low(), range.high()));
+    private String drawn(DrawnSetting setting) {
+        Span range = Objects.requireNonNull(ranges.get(setting.name()));
+        return setting.unit().text(random.child(setting.name()).between(range.low(), range.high()));
     }
 
     /** A fault on messages: all of them, or those that the victims send or receive. */
-    private Tree messages(Dial dial) {
+    private Tree messages(DrawnSetting setting) {
         String end = random.child("form").pick(List.of("", "from", "to"));
-        return TREES.map(dial.name(), drawn(dial), end, end.isEmpty() ? null : victims);
+        return TREES.map(setting.name(), drawn(setting), end, end.isEmpty() ? null : victims);
     }
 
     private Tree partition() {
@@ -78,9 +78,10 @@ record StrikeArgument(
     private Tree clock() {
         String sign = random.child("sign").pick(List.of("", "-"));
         return switch (random.child("form").nextInt(3)) {
-            case 0 -> TREES.map("on", victims, "drift", sign + drawn(Dial.DRIFT), "back", "step");
-            case 1 -> TREES.map("on", victims, "jump", sign + drawn(Dial.JUMP));
-            default -> TREES.map("on", victims, "strobe", sign + drawn(Dial.JUMP));
+            case 0 ->
+                TREES.map("on", victims, "drift", sign + drawn(DrawnSetting.DRIFT), "back", "step");
+            case 1 -> TREES.map("on", victims, "jump", sign + drawn(DrawnSetting.JUMP));
+            default -> TREES.map("on", victims, "strobe", sign + drawn(DrawnSetting.JUMP));
         };
     }
 
@@ -88,6 +89,6 @@ record StrikeArgument(
         boolean stalls = random.child("form").nextInt(2) == 0;
         return stalls
                 ? TREES.map("on", victims, "stall", true)
-                : TREES.map("on", victims, "slow", drawn(Dial.SLOW));
+                : TREES.map("on", victims, "slow", drawn(DrawnSetting.SLOW));
     }
 }

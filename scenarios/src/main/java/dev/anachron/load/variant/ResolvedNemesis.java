@@ -4,7 +4,7 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.document.ScenarioReader;
-import dev.anachron.load.nemesis.Dial;
+import dev.anachron.load.nemesis.DrawnSetting;
 import dev.anachron.load.nemesis.Nemesis;
 import dev.anachron.load.nemesis.NemesisFaults;
 import dev.anachron.load.nemesis.NemesisFaults.Strike;
@@ -178,7 +178,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             if (range == null) {
                 return tree;
             }
-            String reads = Dial.Unit.SHARE.text(chance.between(range.low(), range.high()));
+            String reads = DrawnSetting.Unit.SHARE.text(chance.between(range.low(), range.high()));
             value(READS, reads);
             List<String> reading = workloads.stream()
                     .filter(kind ->

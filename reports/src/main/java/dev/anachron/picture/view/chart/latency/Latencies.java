@@ -138,7 +138,7 @@ public record Latencies(
         return fate(Stream.of(this));
     }
 
-    /** The same for several kinds or variants together. */
+    /** The words for the unanswered operations of several kinds or variants together. */
     static String fate(Stream<Latencies> all) {
         return all.allMatch(one -> one.abandoned.isEmpty()) ? "timed out" : "got no answer";
     }

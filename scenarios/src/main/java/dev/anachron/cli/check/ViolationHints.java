@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds a hint to a violation if the history was probably interpreted in a wrong way. */
-final class Hints {
+final class ViolationHints {
     private final ReadHistory read;
 
-    Hints(ReadHistory read) {
+    ViolationHints(ReadHistory read) {
         this.read = read;
     }
 
@@ -50,7 +50,7 @@ final class Hints {
         List<Operation> shown = shown(verdict);
         return Stream.concat(
                         shown.stream().flatMap(this::failed),
-                        shown.stream().filter(this::mayBeInitial).map(Hints::initial))
+                        shown.stream().filter(this::mayBeInitial).map(ViolationHints::initial))
                 .findFirst()
                 .orElse("");
     }

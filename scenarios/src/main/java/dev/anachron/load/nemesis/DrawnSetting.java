@@ -12,18 +12,20 @@ import dev.anachron.load.yaml.Text;
  *
  * @param usual the range, unless the scenario has another one
  */
-public record Dial(String name, Unit unit, Span usual) {
+public record DrawnSetting(String name, Unit unit, Span usual) {
     /** Shares are drawn in units of 1/100,000: as percentages with three decimals. */
     private static final double SHARE_UNITS = 100_000;
 
-    static final Dial SHARE = new Dial("share", Unit.SHARE, new Span(1_000, 30_000));
-    static final Dial DRIFT = new Dial("drift", Unit.SHARE, new Span(1_000, 20_000));
-    static final Dial JUMP = millis("jump", 10, 2000);
-    static final Dial BY = millis("by", 5, 100);
-    static final Dial SLOW = millis("slow", 5, 50);
-    static final Dial TIMES = new Dial("times", Unit.TIMES, new Span(2, 20));
+    static final DrawnSetting SHARE =
+            new DrawnSetting("share", Unit.SHARE, new Span(1_000, 30_000));
+    static final DrawnSetting DRIFT =
+            new DrawnSetting("drift", Unit.SHARE, new Span(1_000, 20_000));
+    static final DrawnSetting JUMP = millis("jump", 10, 2000);
+    static final DrawnSetting BY = millis("by", 5, 100);
+    static final DrawnSetting SLOW = millis("slow", 5, 50);
+    static final DrawnSetting TIMES = new DrawnSetting("times", Unit.TIMES, new Span(2, 20));
 
-    /** The unit of a dial. */
+    /** The unit of a setting. */
     public enum Unit {
         DURATION,
         SHARE,
@@ -85,7 +87,8 @@ public record Dial(String name, Unit unit, Span usual) {
         return nanos - nanos % unit;
     }
 
-    private static Dial millis(String name, long low, long high) {
-        return new Dial(name, Unit.DURATION, new Span(SimTime.millis(low), SimTime.millis(high)));
+    private static DrawnSetting millis(String name, long low, long high) {
+        return new DrawnSetting(
+                name, Unit.DURATION, new Span(SimTime.millis(low), SimTime.millis(high)));
     }
 }
