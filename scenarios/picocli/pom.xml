@@ -18,6 +18,11 @@
     into the archives that shorten the start of each command.
   </description>
 
+  <properties>
+    <!-- Otherwise the sources are compiled a second time, as tests. -->
+    <maven.test.skip>true</maven.test.skip>
+  </properties>
+
   <build>
     <plugins>
       <plugin>

@@ -28,10 +28,6 @@
       <outputDirectory>lib</outputDirectory>
     </file>
     <file>
-      <source>${project.basedir}/../target/engine.js.lzma</source>
-      <outputDirectory>lib</outputDirectory>
-    </file>
-    <file>
       <source>${project.basedir}/src/build/README.txt</source>
       <filtered>true</filtered>
     </file>
@@ -78,6 +74,14 @@
     </file>
   </files>
   <fileSets>
+    <!-- A build with -Danachron.without-javascript has none. -->
+    <fileSet>
+      <directory>${project.basedir}/../target</directory>
+      <outputDirectory>lib</outputDirectory>
+      <includes>
+        <include>engine.js.lzma</include>
+      </includes>
+    </fileSet>
     <fileSet>
       <directory>${project.basedir}/../../sim-core/target</directory>
       <outputDirectory>lib/repository/dev/anachron/anachron-sim-core/${project.version}</outputDirectory>

@@ -3,9 +3,9 @@ package dev.anachron;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Selects the cases of a long test. {@code .ci/run} names one of twelve shards with {@code -Danachron.shard}. */
+/** Selects the cases of a long test. {@code .ci/run} names one of sixteen shards with {@code -Danachron.shard}. */
 public final class Rotation {
-    private static final int SHARDS = 12;
+    private static final int SHARDS = 16;
     private static final String SHARD = System.getProperty("anachron.shard", "all");
 
     private Rotation() {}

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs that a reader can check by hand, with the answers that are right. Some are scenarios of the catalogue, the
  * others are in {@code src/test/resources/dev/anachron/audit}.
  */
-@Tag("slow")
+@Tag("long")
 class RightAnswersTest {
     private static final Path OWN = Path.of("src/test/resources/dev/anachron/audit");
     private static final Map<String, Judged> RUNS = new HashMap<>();

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Small scenarios, with what their stories have to say and what they must not say. */
-@Tag("slow")
+@Tag("long")
 class StoryCasesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/stories");
 

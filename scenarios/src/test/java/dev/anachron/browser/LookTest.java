@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** For everybody: on a projector, on a phone, on paper, in the dark, by keyboard, without scripts. */
 @ExtendWith(Screens.class)
-@Tag("long-6")
+@Tag("long-15")
 class LookTest {
     @ParameterizedTest(name = "{0} at {1} × {2}")
     @CsvSource({

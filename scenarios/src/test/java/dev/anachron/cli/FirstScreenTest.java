@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a reader sees of a page before scrolling: the question, the answer, and the moments that explain it. */
-@Tag("long-12")
+@Tag("long-16")
 class FirstScreenTest {
     private static final Pattern TAGS = Pattern.compile("<[^>]+>");
     private static final Pattern CAPTION = Pattern.compile("<li>(.*?)</li>");

@@ -87,7 +87,10 @@ class InstalledIT {
             assertThat(ran.code()).as(command + "\n" + ran.err()).isZero();
         }
 
-        assertThat(List.of("simulator.js", "simulator-javascript.js", "manual/index.html"))
+        if (System.getProperty("anachron.without-javascript") == null) {
+            assertThat(folder.resolve("site/simulator-javascript.js")).isNotEmptyFile();
+        }
+        assertThat(List.of("simulator.js", "manual/index.html"))
                 .allSatisfy(
                         file -> assertThat(folder.resolve("site").resolve(file)).isNotEmptyFile());
         assertThat(root.resolve("manual/index.html")).content().contains("dethroned-leader");

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No search excuses nodes that spin, or nodes that do nothing. */
-@Tag("slow")
+@Tag("long")
 class StormsTest {
     @TempDir
     private Path folder;

@@ -18,7 +18,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterProperty;
 
 /** A fixed thousand scenarios, in which no judge may find a defect. {@link LongSearchTest} tries more. */
-@Tag("slow")
+@Tag("long")
 class GeneratedScenariosTest {
     private static final Path SHRUNK = Path.of("target", "generated", "failure.yaml");
 

@@ -9,6 +9,7 @@ import dev.anachron.histories.ReadHistory;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.Shell;
 
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +59,7 @@ final class ViolationHints {
     private static String initial(Operation seen) {
         String value = edn(seen.value());
         return " (If " + seen.command().key() + " held " + value
-                + " before this history began, say --initial " + shell(value) + ".)";
+                + " before this history began, say --initial " + Shell.quoted(value) + ".)";
     }
 
     /** The items that a read returned although every operation that added them had failed. */
@@ -115,9 +116,5 @@ final class ViolationHints {
 
     private static String edn(Value value) {
         return value instanceof Value.Items ? "#" + value.text() : value.text();
-    }
-
-    private static String shell(String edn) {
-        return edn.matches("[\\w-]+") ? edn : "'" + edn + "'";
     }
 }

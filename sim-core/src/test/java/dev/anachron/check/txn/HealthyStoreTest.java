@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A store that works passes, and one transaction that goes wrong among many is found. */
-@Tag("long-10")
+@Tag("long-16")
 class HealthyStoreTest {
     @ParameterizedTest(name = "lists={0}, {1} keys, {2} clients")
     @CsvSource({"true, 5, 3", "true, 20, 10", "false, 5, 3", "false, 20, 10", "false, 20, 60"})
