@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.check.Checkers;
+
 import java.util.List;
 import java.util.Map;
 
@@ -212,7 +214,7 @@ final class Phrases {
 
     /** {@code snapshot isolation}. */
     private static String spaced(String promise) {
-        return promise.replace('-', ' ');
+        return Checkers.isOfSteps(promise) ? "the rule " + promise : promise.replace('-', ' ');
     }
 
     static String words(String subject) {

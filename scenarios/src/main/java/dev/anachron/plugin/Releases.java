@@ -14,6 +14,7 @@ import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,6 +118,11 @@ final class Releases implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return first.promises();
+    }
+
+    @Override
+    public StepRules stepRules(Deployment deployment) {
+        return first.stepRules(deployment);
     }
 
     @Override

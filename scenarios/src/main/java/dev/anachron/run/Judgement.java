@@ -124,6 +124,9 @@ public final class Judgement {
                 || variant.expects(NoExceptions.NAME)) {
             checkers.add(Checkers.NO_EXCEPTIONS);
         }
+        Checkers.OF_STEPS.stream()
+                .filter(rule -> variant.expects(rule.name()))
+                .forEach(checkers::add);
         if (hasStorm(simulated) || variant.expects(Storm.PROMISE)) {
             checkers.add(NoStorms.CHECKER);
         }

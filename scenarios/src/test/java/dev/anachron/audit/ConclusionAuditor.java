@@ -51,6 +51,11 @@ final class ConclusionAuditor {
                     .values()
                     .stream()
                     .anyMatch(count -> count >= again.count());
+        } else if (claim instanceof Conclusion.WrongStep wrong) {
+            return trace.aftermath().steps().broken().entrySet().stream()
+                    .anyMatch(one -> one.getKey().text().equals(wrong.rule())
+                            && one.getValue().atNanos() == wrong.atNanos()
+                            && one.getValue().facts().stream().allMatch(auditor::isInTrace));
         } else if (claim instanceof Conclusion.Broken broken) {
             return !broken.facts().isEmpty()
                     && broken.facts().stream().allMatch(auditor::isInTrace);

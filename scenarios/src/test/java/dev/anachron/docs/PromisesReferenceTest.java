@@ -10,8 +10,12 @@ import dev.anachron.spi.KeptPromises;
 import dev.anachron.spi.Precondition;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Spelling;
+import dev.anachron.spi.StepRule;
+import dev.anachron.spi.StepRules;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +40,17 @@ class PromisesReferenceTest {
         |---|---|---|
         """;
 
+    private static final String RULES = """
+
+            ## Rules of single steps
+
+            A protocol [declares](../guide/hunt.md#rules-of-single-steps) these. The last column has the facts that a rule needs, and
+            the methods of `ConsensusState`. Those in brackets let it see more.
+
+            | rule | says | in `StepRules` | needs |
+            |---|---|---|---|
+            """;
+
     @Test
     void thePageIsWhatTheProtocolsState() throws IOException {
         StringBuilder page = new StringBuilder(HEAD);
@@ -49,6 +64,11 @@ class PromisesReferenceTest {
             if (protocol.promises().isEmpty()) {
                 page.append("| `" + protocol.name() + "` | nothing | | |\n");
             }
+        }
+        page.append(RULES);
+        for (StepRule rule : StepRule.values()) {
+            page.append("| `" + rule.text() + "` | " + rule.sentence() + " | " + sets(rule) + " | "
+                    + needs(rule) + " |\n");
         }
         Generated.check("promises.md", page.toString());
     }
@@ -91,12 +111,12 @@ class PromisesReferenceTest {
     private static String causes(FailureMode mode) {
         return switch (mode) {
             case DELAY ->
-                "`pause`, `gc`, `slow`, `delay`, `jam`, `hold`, `reorder`, `bandwidth`; a `disk` that is slow or stalls";
+                "`pause`, `gc`, `slow`, `delay`, `jam`, `hold`, `reorder`, `replay`, `bandwidth`; a `disk` that is slow or stalls";
             case LOSS ->
                 "`partition`, `loss`, `bandwidth`, `corrupt` with a checksum, `failovers`; lossy links, a full `queue`";
-            case DUPLICATION -> "`duplicate`";
+            case DUPLICATION -> "`duplicate`, `replay`";
             case REORDERING ->
-                "`reorder`, `hold`, `jam`, `spare`; `fifo: false` for a protocol that relies on the order";
+                "`reorder`, `hold`, `jam`, `replay`, `spare`; `fifo: false` for a protocol that relies on the order";
             case CRASH ->
                 "`crash`, `restart`, `rolling-restart`, `upgrade`, `failovers`, `power-cut`; a full `disk`";
             case WRONG_CLOCKS ->
@@ -106,6 +126,38 @@ class PromisesReferenceTest {
                 "a `disk` with `torn`, `lost`, `rollback` or `rot`; `power-cut` unless disks have `sync: always`";
             case CORRUPTION -> "`corrupt` with `undetected`";
             case TRAITORS -> "`byzantine`";
+        };
+    }
+
+    private static String sets(StepRule rule) {
+        return new TreeMap<>(Map.of(
+                        "`LOG`",
+                        StepRules.LOG,
+                        "`PAXOS`",
+                        StepRules.PAXOS,
+                        "`RAFT`",
+                        StepRules.RAFT))
+                .entrySet().stream()
+                        .filter(set -> set.getValue().rules().contains(rule))
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.joining(", "));
+    }
+
+    private static String needs(StepRule rule) {
+        return switch (rule) {
+            case TERMS_NEVER_FALL -> "`Role`";
+            case PROMISES_NEVER_FALL -> "`Voted` or `Accepted` (`promised()`)";
+            case ONE_VOTE_PER_TERM, ELECTED_BY_QUORUM -> "`Role`, `Voted`";
+            case ELECTION_RESTRICTION -> "`Role`, `Voted`, `Append`";
+            case COMMITTED_ON_QUORUM, COMMITTED_IN_OWN_TERM -> "`Append`, `Commit`";
+            case ACKNOWLEDGED_ENTRIES_STAY -> "`Append` or `Accepted`, `Recover`";
+            case TRUE_MATCH_INDEX -> "`Append`, `matchIndex()`";
+            case READS_SEE_COMMITS -> "`Commit`, `Served`; right clocks";
+            case READS_CONFIRMED_BY_QUORUM -> "`Role`, `Served`";
+            case SAFE_RECONFIGURATION -> "`Append`, `voters()`";
+            case CHOSEN_BY_QUORUM -> "`Accepted`, `Chosen`";
+            case SAFE_PROPOSALS -> "`Accepted` (`promised()`)";
+            case ONE_STATE_PER_POSITION -> "`Apply` (`stateMachine()`)";
         };
     }
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WallsTest {
     private static final String[] SIM_CORE = packages(
             "base guest spi protocol network storage history trace client workload fault check scenario"
-                    + " engine explain");
+                    + " step engine explain");
     private static final String[] REPORTS =
             packages("codec report picture player page store result export sweep");
     private static final String[] SCENARIOS = packages(
@@ -68,7 +68,8 @@ class WallsTest {
                 "check,    base history trace spi",
                 "explain,  base history trace spi check",
                 "scenario, base spi network client workload fault",
-                "engine,   base spi network storage client workload fault history trace scenario",
+                "step,     base spi fault trace scenario",
+                "engine,   base spi network storage client workload fault history trace scenario step",
             })
     void aFloorSeesOnlyWhatIsBelow(String floor, @Nullable String seen) {
         List<String> allowed = new ArrayList<>(GROUND);

@@ -9,6 +9,7 @@ import dev.anachron.check.coordination.SessionLifetime;
 import dev.anachron.check.coordination.SingleSystemImage;
 import dev.anachron.check.ids.UniqueIds;
 import dev.anachron.check.invariant.Agreement;
+import dev.anachron.check.invariant.ConsistentFacts;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.invariant.ElectionSafety;
 import dev.anachron.check.invariant.Integrity;
@@ -17,6 +18,7 @@ import dev.anachron.check.invariant.LeaderCompleteness;
 import dev.anachron.check.invariant.LogMatching;
 import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.invariant.StateMachineSafety;
+import dev.anachron.check.invariant.StepRuleChecker;
 import dev.anachron.check.invariant.Termination;
 import dev.anachron.check.invariant.Validity;
 import dev.anachron.check.kafka.OrderedLogs;
@@ -35,6 +37,7 @@ import dev.anachron.check.session.ReadYourWrites;
 import dev.anachron.check.session.WritesFollowReads;
 import dev.anachron.check.txn.BankChecker;
 import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.spi.StepRule;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -90,11 +93,28 @@ public final class Checkers {
     public static final List<Checker> OF_WORKLOADS =
             List.of(NothingLost.BY_FINAL_READS, new OrderedLogs(), new UniqueIds());
 
+    /** The rules of single steps, and that of the facts behind them. A run is judged by those that it expects. */
+    public static final List<Checker> OF_STEPS = Stream.<Checker>concat(
+                    Stream.of(StepRule.values()).map(StepRuleChecker::new),
+                    Stream.of(new ConsistentFacts()))
+            .toList();
+
     private Checkers() {}
+
+    /** Whether this is the name of one of {@link #OF_STEPS}. */
+    public static boolean isOfSteps(String name) {
+        return OF_STEPS.stream().anyMatch(checker -> checker.name().equals(name));
+    }
 
     /** All of them. */
     public static List<Checker> all() {
-        return Stream.of(ALL, COORDINATION, TRANSACTIONS, OF_WORKLOADS, List.of(NO_EXCEPTIONS))
+        return Stream.of(
+                        ALL,
+                        COORDINATION,
+                        TRANSACTIONS,
+                        OF_WORKLOADS,
+                        OF_STEPS,
+                        List.of(NO_EXCEPTIONS))
                 .flatMap(List::stream)
                 .toList();
     }

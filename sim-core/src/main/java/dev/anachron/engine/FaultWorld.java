@@ -210,7 +210,9 @@ final class FaultWorld implements World {
 
     @Override
     public void install(LinkRule rule) {
-        note(rule);
+        if (!kernel.isSearched()) {
+            note(rule);
+        }
         kernel.network().install(rule, index);
     }
 

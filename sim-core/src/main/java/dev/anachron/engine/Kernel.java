@@ -22,8 +22,10 @@ import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Protocol;
 import dev.anachron.spi.Service;
+import dev.anachron.step.StepMonitor;
 import dev.anachron.storage.Disk;
 import dev.anachron.trace.Aftermath;
+import dev.anachron.trace.CheckedSteps;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.NodeException;
 import dev.anachron.trace.Trace;
@@ -83,6 +85,7 @@ final class Kernel implements FaultCounters {
     private final @Nullable Watch watch;
     private @Nullable Triggers triggers;
     private @Nullable Observer observer;
+    private @Nullable StepMonitor steps;
     private final List<NodeException> exceptions = new ArrayList<>();
     /** Makes the nodes of this run. */
     private Protocol protocol;
@@ -153,7 +156,9 @@ final class Kernel implements FaultCounters {
     Run finish(Function<String, Trace> trace) {
         parties.forEach(SimProcess::countTimersPending);
         SortedMap<String, Long> draws = new TreeMap<>();
-        random.drawsInto(draws);
+        if (!isSearched()) {
+            random.drawsInto(draws);
+        }
         Run run = new Run(
                 seed,
                 loop.nowNanos(),
@@ -162,7 +167,7 @@ final class Kernel implements FaultCounters {
                         isLeaderless(),
                         recorder.lastFaultNanos(),
                         setup.finalReads().atNanos())),
-                trace.apply(recorder.hash(random)),
+                trace.apply(isSearched() ? "" : recorder.hash(random)),
                 recorder.messages(),
                 faultReports(),
                 draws);
@@ -177,9 +182,15 @@ final class Kernel implements FaultCounters {
                 exceptions,
                 protocol.localMessages(),
                 loop.nowNanos(),
-                storms.storm());
+                storms.storm(),
+                steps == null ? CheckedSteps.NONE : steps.result());
         Trace ended = run.trace().with(aftermath);
         return run.with(causes == null ? ended : ended.with(causes.reasons(), causes.log()));
+    }
+
+    /** Whether only a search sees this run. Then it needs no hash, and nothing for pictures. */
+    boolean isSearched() {
+        return observer != null;
     }
 
     /** The time that the run has reached. */
@@ -215,6 +226,10 @@ final class Kernel implements FaultCounters {
     // Before the first event
 
     void prepare() {
+        if (setup.cluster().work().checksSteps()
+                || (observer != null && observer.needsCheckedSteps())) {
+            steps = new StepMonitor(setup);
+        }
         installSteadyRules();
         setup.cluster().nodes().forEach(this::addNode);
         setup.clients().forEach(client -> addClient(client.settings().id()));
@@ -280,6 +295,7 @@ final class Kernel implements FaultCounters {
         WorkTime workTime = new WorkTime(work, handler, disk, this);
         SimProcess process =
                 new SimProcess(id, parties.size(), new SimClock(error, loop, this), workTime, this);
+        process.steps = steps == null ? null : steps.of(id);
         parties.add(process);
         byName.put(id, process);
         recorder.introduce(process);

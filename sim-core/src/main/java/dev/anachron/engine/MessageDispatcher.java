@@ -125,6 +125,9 @@ final class MessageDispatcher implements Network.Carrier {
 
     /** Continues a message that a rule had held. The rule is still installed. */
     void release(Flight held, LinkRule by) {
+        if (held.envelope().copy() > 0) {
+            kernel.storms().replayed();
+        }
         network.resume(held.again(loop.nowNanos()), by, this);
     }
 
@@ -198,9 +201,13 @@ final class MessageDispatcher implements Network.Carrier {
                     fault);
         } else if (fate instanceof Fate.Alter alter) {
             recorder.altered(loop.nowNanos(), envelope.id(), alter.into());
-        } else if (fate instanceof Fate.Duplicate
-                && envelope.message() instanceof Request request) {
-            copies.duplicated(request);
+        } else if (fate instanceof Fate.Duplicate twice) {
+            if (envelope.message() instanceof Request request) {
+                copies.duplicated(request);
+            }
+            if (twice.isHeld()) {
+                kernel.fault(fault).hold(by, flight.copied(0));
+            }
         } else if (fate instanceof Fate.Hold) {
             if (fault == FaultCounters.NOBODY) {
                 throw new IllegalStateException("only a fault may hold messages");

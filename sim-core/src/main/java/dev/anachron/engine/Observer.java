@@ -40,6 +40,11 @@ public interface Observer {
     /** An operation has ended, with any outcome. */
     default void completed(Operation operation) {}
 
+    /** Whether the protocol's rules of single steps are to be checked, whatever the set-up says. */
+    default boolean needsCheckedSteps() {
+        return false;
+    }
+
     /** Whether the run may end at this moment, before its time. */
     default boolean hasSeenEnough(long nowNanos) {
         return false;

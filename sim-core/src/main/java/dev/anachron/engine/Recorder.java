@@ -188,6 +188,9 @@ final class Recorder {
         if (leaders != null) {
             leaders.sent(atNanos, id, from.id, to.id, message);
         }
+        if (from.steps != null) {
+            from.steps.sent(to.id);
+        }
         for (Observer observer : observers) {
             observer.sent(atNanos, from.id, message);
         }
@@ -214,6 +217,9 @@ final class Recorder {
         }
         if (leaders != null) {
             leaders.delivered(atNanos, id, from, to.id, message);
+        }
+        if (to.steps != null) {
+            to.steps.received(from, message, id);
         }
         for (Observer observer : observers) {
             observer.received(atNanos, to.id, message);
@@ -306,6 +312,9 @@ final class Recorder {
                 leaders.noted(noted);
             }
         }
+        if (process.steps != null) {
+            process.steps.noted(new TraceEvent.Noted(atNanos, process.id, fact, cause));
+        }
         for (Observer observer : observers) {
             observer.noted(atNanos, process.id, fact);
         }
@@ -392,6 +401,9 @@ final class Recorder {
         }
         if (requests != null && change == TraceEvent.ProcessChanged.Change.CRASHED) {
             requests.crashed(atNanos, process.id);
+        }
+        if (process.steps != null && change == TraceEvent.ProcessChanged.Change.CRASHED) {
+            process.steps.crashed(atNanos);
         }
         for (Observer observer : observers) {
             observer.processChanged(atNanos, process.id, change);

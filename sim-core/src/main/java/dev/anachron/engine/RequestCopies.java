@@ -19,10 +19,16 @@ final class RequestCopies {
     /** How many messages of each are neither refused nor lost. Only the latest operation of each client is kept. */
     private final Map<Attempt, Integer> open = new LinkedHashMap<>();
 
+    /** By client, the request that was copied last. Its thousands of attempts must not each search all others. */
+    private final Map<NodeId, Long> serials = new LinkedHashMap<>();
+
     void duplicated(Request request) {
-        open.keySet()
-                .removeIf(old ->
-                        old.client().equals(request.client()) && old.serial() < request.serial());
+        Long latest = serials.put(request.client(), request.serial());
+        if (latest == null || latest != request.serial()) {
+            open.keySet()
+                    .removeIf(old -> old.client().equals(request.client())
+                            && old.serial() < request.serial());
+        }
         open.merge(
                 new Attempt(request.client(), request.serial(), request.attempt()),
                 2,

@@ -13,6 +13,7 @@ import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
+import dev.anachron.step.NodeSteps;
 import dev.anachron.storage.Disk;
 import dev.anachron.trace.Disturbance.Effect;
 import dev.anachron.trace.LogLine;
@@ -39,6 +40,10 @@ final class SimProcess {
 
     final SimClock clock;
     final Disk<Durable> disk;
+
+    /** Null unless its steps are checked. */
+    @Nullable
+    NodeSteps steps;
     /** The faults that keep it down, and those that hold it frozen. */
     ActiveFaults downBy = ActiveFaults.NONE;
 
@@ -174,6 +179,9 @@ final class SimProcess {
         recorder.causedBy(TraceEvent.NO_INPUT);
         effects.open(TraceEvent.NO_INPUT);
         try {
+            if (steps != null) {
+                steps.started(fresh.consensus());
+            }
             fresh.start(effects);
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
             fail("while it started", e);
@@ -269,7 +277,11 @@ final class SimProcess {
 
     /** Whether that would change anything. */
     boolean heeds(Administer instruction) {
-        return node != null && node.heeds(instruction);
+        try {
+            return node != null && node.heeds(instruction);
+        } catch (RuntimeException e) {
+            throw failed("considering " + instruction.text(), e);
+        }
     }
 
     /** A message that needs no network, such as an operator's instruction, arrives from the node itself. */
@@ -569,7 +581,19 @@ final class SimProcess {
             sender.send(done.lists.receivers[i], done.lists.messages[i]);
         }
         done.clear();
+        // During a write the node's state is ahead of its facts.
+        if (steps != null && done == effects) {
+            check(steps);
+        }
         kernel.changed(this);
+    }
+
+    private void check(NodeSteps checked) {
+        try {
+            checked.ended(loop.nowNanos());
+        } catch (RuntimeException e) {
+            throw failed("reporting its state", e);
+        }
     }
 
     /** A role leads, too, if only the node's state says so: that is how protocols of earlier releases say it. */

@@ -41,6 +41,10 @@ final class StormDetector {
     private final Map<LeakyBucket, Burst> bursts = new LinkedHashMap<>();
     private long limit = Long.MAX_VALUE;
     private long requests;
+
+    /** The messages with which nodes may answer copies that the network had kept. */
+    private long answersToCopies;
+
     private @Nullable Storm storm;
 
     /** The recent work of one node. */
@@ -83,6 +87,11 @@ final class StormDetector {
                 node.beginAnswer(true);
             }
         }
+    }
+
+    /** A copy of an old message is on its way. Its receiver may tell all others. */
+    void replayed() {
+        answersToCopies += nodes;
     }
 
     void fired(SimProcess process, Timer timer) {
@@ -142,7 +151,8 @@ final class StormDetector {
         if (bucket.isRising(loop.nowNanos())) {
             loop.postponeEarlyEnd();
         }
-        if (storm == null && burst.exceeds(limit, loop.nowNanos())) {
+        if (storm == null
+                && burst.exceeds(Math.max(limit, limit + answersToCopies), loop.nowNanos())) {
             storm = burst.storm(loop.nowNanos(), true);
             loop.stop();
         }
@@ -165,8 +175,9 @@ final class StormDetector {
         return storm != null
                 ? storm
                 : bursts.values().stream()
-                        .filter(burst ->
-                                burst.exceeds(Math.max(AT_THE_END, limit / 10), loop.nowNanos()))
+                        .filter(burst -> burst.exceeds(
+                                Math.max(AT_THE_END, limit / 10) + answersToCopies,
+                                loop.nowNanos()))
                         .map(burst -> burst.storm(loop.nowNanos(), false))
                         .findFirst()
                         .orElse(null);

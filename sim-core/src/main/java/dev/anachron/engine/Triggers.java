@@ -99,11 +99,15 @@ final class Triggers implements Observer {
     }
 
     private void see(Cue cue, long atNanos, NodeId party, @Nullable Message message) {
-        List<Waiting> some = waiting.getOrDefault(cue, List.of());
+        List<Waiting> some = waiting.get(cue);
+        if (some == null || some.isEmpty()) {
+            return;
+        }
+        String type = message == null ? null : message.type();
         for (int i = 0; i < some.size(); i++) {
             Waiting one = some.get(i);
             if (atNanos >= one.fromNanos
-                    && matches(one, party, message)
+                    && matches(one, party, type)
                     && ++one.seen == one.trigger.nth()) {
                 some.remove(i--);
                 one.world.later(one.trigger.afterNanos(), () -> one.then.accept(party));
@@ -111,9 +115,9 @@ final class Triggers implements Observer {
         }
     }
 
-    private boolean matches(Waiting one, NodeId party, @Nullable Message message) {
+    private boolean matches(Waiting one, NodeId party, @Nullable String type) {
         Trigger trigger = one.trigger;
-        return (message == null || trigger.type().equals(message.type()))
+        return (type == null || trigger.type().equals(type))
                 && kernel.isNode(party)
                 && (trigger.on().isEmpty() || one.world.means(trigger.on(), party));
     }

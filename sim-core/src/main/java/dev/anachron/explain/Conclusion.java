@@ -109,6 +109,9 @@ public sealed interface Conclusion extends Claim {
             FencedWrites.@Nullable LostUpdate update)
             implements Conclusion, OfOperation {}
 
+    /** A step broke a rule, as its verdict says. */
+    record WrongStep(long atNanos, String rule, String reason) implements Conclusion {}
+
     /** Facts contradict an invariant; the last one broke it. */
     record Broken(long atNanos, List<Noted> facts) implements Conclusion {}
 

@@ -30,6 +30,8 @@ record ConclusionSentences(Notation say) {
             return stormed(stormed);
         } else if (conclusion instanceof Conclusion.DoneAgain again) {
             return "So one request took effect " + Notation.times(again.count()) + ".";
+        } else if (conclusion instanceof Conclusion.WrongStep wrong) {
+            return wrong.reason() + " That breaks the rule " + wrong.rule() + ".";
         } else if (conclusion instanceof Conclusion.Broken broken) {
             return "So " + broken(broken.facts()) + ".";
         } else if (conclusion instanceof Conclusion.Outage outage) {

@@ -20,6 +20,12 @@ final class FactStory {
     /** Tells of some facts; the last one broke the invariant. */
     static List<Claim> of(List<Noted> facts, StoryBuilder story) {
         long endNanos = facts.stream().mapToLong(Noted::atNanos).max().orElseThrow();
+        return of(facts, new Conclusion.Broken(endNanos, facts), story);
+    }
+
+    /** Tells of the facts that lead to a conclusion. */
+    static List<Claim> of(List<Noted> facts, Conclusion conclusion, StoryBuilder story) {
+        long endNanos = conclusion.atNanos();
         List<Noted> elections = story.timeline().leaderships().stream()
                 .map(Span::began)
                 .filter(noted -> noted.atNanos() <= endNanos && !facts.contains(noted))
@@ -29,9 +35,7 @@ final class FactStory {
         facts.forEach(story::state);
         facts.forEach(story::goBackFrom);
         return story.end(
-                facts.stream().mapToLong(Noted::atNanos).min().orElseThrow(),
-                endNanos,
-                new Conclusion.Broken(endNanos, facts));
+                facts.stream().mapToLong(Noted::atNanos).min().orElse(0), endNanos, conclusion);
     }
 
     /** Tells of leaders of one epoch, and of the votes of each node that voted for several of them. */

@@ -11,6 +11,7 @@ import dev.anachron.fault.link.Duplicate;
 import dev.anachron.fault.link.Hold;
 import dev.anachron.fault.link.Loss;
 import dev.anachron.fault.link.Reorder;
+import dev.anachron.fault.link.Replay;
 import dev.anachron.fault.link.Spare;
 import dev.anachron.fault.membership.Membership;
 import dev.anachron.fault.membership.Transfer;
@@ -48,6 +49,7 @@ public final class Faults {
             Pause.KIND,
             PowerCut.KIND,
             Reorder.KIND,
+            Replay.KIND,
             Restart.KIND,
             RollingRestart.KIND,
             Slow.KIND,

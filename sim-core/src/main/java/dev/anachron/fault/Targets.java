@@ -60,7 +60,12 @@ public final class Targets {
 
     /** One group, without repetition. */
     public static List<NodeId> resolve(World world, List<String> words) {
-        return resolveGroups(world, List.of(words)).get(0);
+        if (words.contains(OTHERS)) {
+            return resolveGroups(world, List.of(words)).get(0);
+        }
+        Set<NodeId> named = new LinkedHashSet<>();
+        words.forEach(word -> named.addAll(world.resolve(word)));
+        return List.copyOf(named);
     }
 
     /** Resolves several groups together, since {@code others} depends on the rest. */

@@ -39,6 +39,13 @@ public sealed interface Fate {
 
     /** The message continues, and so does a copy that takes this much longer. */
     record Duplicate(long laterNanos) implements Fate {
+        /** The copy waits until the rule is removed. */
+        public static final Duplicate HELD = new Duplicate(-1);
+
+        public boolean isHeld() {
+            return laterNanos < 0;
+        }
+
         @Override
         public String effect() {
             return "messagesDuplicated";

@@ -41,7 +41,7 @@ public record Flight(Envelope envelope, long latencyNanos, long extraNanos, bool
         return new Flight(envelope, Math.min(latencyNanos, spare.withinNanos()), 0, inOrder);
     }
 
-    Flight copied(long laterNanos) {
+    public Flight copied(long laterNanos) {
         return new Flight(
                 envelope.copied(), latencyNanos, SimTime.plus(extraNanos, laterNanos), inOrder);
     }

@@ -102,7 +102,7 @@ public final class Network {
                 spared = true;
             } else if (fate instanceof Fate.Alter alter) {
                 flight = flight.altered(alter);
-            } else if (fate instanceof Fate.Duplicate twice) {
+            } else if (fate instanceof Fate.Duplicate twice && !twice.isHeld()) {
                 pass(flight, i + 1, carrier);
                 flight = flight.copied(twice.laterNanos());
             }

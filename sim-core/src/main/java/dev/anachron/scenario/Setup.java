@@ -228,6 +228,7 @@ public record Setup(
      *     until its writes are durable
      * @param queue the greatest number of clients' requests that wait for it; 0 for no limit
      * @param exceptionsCrash whether an exception in a handler crashes the node, instead of ending the simulation
+     * @param checksSteps whether the protocol's rules of single steps are checked, which changes no hash
      */
     public record Work(
             Latency handler,
@@ -235,7 +236,19 @@ public record Setup(
             Latency diskWrite,
             long flushEveryNanos,
             long queue,
-            boolean exceptionsCrash) {
+            boolean exceptionsCrash,
+            boolean checksSteps) {
+
+        /** Work whose steps are not checked. */
+        public Work(
+                Latency handler,
+                SortedMap<String, Latency> byType,
+                Latency diskWrite,
+                long flushEveryNanos,
+                long queue,
+                boolean exceptionsCrash) {
+            this(handler, byType, diskWrite, flushEveryNanos, queue, exceptionsCrash, false);
+        }
 
         /** Work in which an exception ends the simulation. */
         public Work(

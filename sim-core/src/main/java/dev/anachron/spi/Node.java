@@ -38,6 +38,11 @@ public interface Node {
         return null;
     }
 
+    /** A view for the protocol's {@link StepRules} that follows this node; asked for once. */
+    default ConsensusState consensus() {
+        return ConsensusState.NONE;
+    }
+
     /** The state at this moment, for faults that strike a leader and for reports. */
     default NodeState state() {
         return new NodeState("node", 0, false, List.of(), List.of(), RoleKind.OTHER);

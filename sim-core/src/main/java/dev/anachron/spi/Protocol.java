@@ -64,6 +64,11 @@ public interface Protocol extends EarlierHooks {
         return List.of();
     }
 
+    /** The rules that each step of its nodes keeps, such as {@link StepRules#RAFT}. They show a hunt mistakes before these do harm. */
+    default StepRules stepRules(Deployment deployment) {
+        return StepRules.NONE;
+    }
+
     /** What such a cluster needs in order to serve again after faults; by default a majority of its nodes. */
     default Liveness liveness(Deployment deployment) {
         return Liveness.majority(deployment);

@@ -1,6 +1,8 @@
 package dev.anachron.spi;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The state that a log of commands leads to: a {@link Store}, and each client's last command with its result, so
  * that a retry takes effect only once.
  */
-public final class SessionStore {
+public final class SessionStore implements Described {
     private final Store store = new Store();
     private final Map<NodeId, Session> sessions = new LinkedHashMap<>();
     private Version applied = Version.NONE;
@@ -66,5 +68,12 @@ public final class SessionStore {
         Version version = executed.cell().version();
         sessions.put(client, new Session(serial, executed.value(), version));
         return version.equals(entry);
+    }
+
+    @Override
+    public void describe(Description to) {
+        to.value(store);
+        sessions.forEach(
+                (client, session) -> to.operation(client, session.serial()).value(session.value()));
     }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param choices the admissible words, for {@link Kind#CHOICE} and {@link Kind#NAMES}
  * @param meaning one sentence
  * @param requirements it has an effect only if all of them are met
+ * @param freeValues the values that a hunt may give it
  */
 public record Setting(
         String name,
@@ -21,7 +22,19 @@ public record Setting(
         String fallback,
         List<String> choices,
         String meaning,
-        List<Requirement> requirements) {
+        List<Requirement> requirements,
+        List<String> freeValues) {
+
+    /** A setting that a hunt leaves as it is. */
+    public Setting(
+            String name,
+            Kind kind,
+            String fallback,
+            List<String> choices,
+            String meaning,
+            List<Requirement> requirements) {
+        this(name, kind, fallback, choices, meaning, requirements, List.of());
+    }
 
     /** A setting that always applies. */
     public Setting(String name, Kind kind, String fallback, List<String> choices, String meaning) {
@@ -30,7 +43,12 @@ public record Setting(
 
     /** This setting for scenarios that meet all these requirements; in others it has no effect. */
     public Setting needing(Requirement... all) {
-        return new Setting(name, kind, fallback, choices, meaning, List.of(all));
+        return new Setting(name, kind, fallback, choices, meaning, List.of(all), freeValues);
+    }
+
+    /** This threshold, on which no promise depends. A hunt also tries these values, so choose ones that short runs reach. */
+    public Setting free(String... values) {
+        return new Setting(name, kind, fallback, choices, meaning, requirements, List.of(values));
     }
 
     /** This list of an enum's names, each of which has an effect only if its requirement is met; null for none. */

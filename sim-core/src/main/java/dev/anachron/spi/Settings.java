@@ -1,6 +1,7 @@
 package dev.anachron.spi;
 
 import dev.anachron.base.Latency;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * loader makes them; a missing or mistyped one here is a fault of the program, not of the user.
  */
 public final class Settings {
-    private final SortedMap<String, Object> values;
+    /** In the order of names. Each start of a node looks all of them up. */
+    private final Map<String, Object> values;
 
     private Settings(SortedMap<String, Object> values) {
-        this.values = values;
+        this.values = new LinkedHashMap<>(values);
     }
 
     /**

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param localMessages the number of messages of nodes that did not use the network
  * @param endNanos when the run ended, which may be long after its last event; 0 if unknown
  * @param storm the storm in which the run ended; null for none
+ * @param steps of all shards together
  */
 public record Aftermath(
         List<Insight> onDisks,
@@ -34,7 +35,8 @@ public record Aftermath(
         List<NodeException> exceptions,
         long localMessages,
         long endNanos,
-        @Nullable Storm storm) {
+        @Nullable Storm storm,
+        CheckedSteps steps) {
     /** For a run without traitors, in which all nodes were up at the end. */
     public static final Aftermath NONE = new Aftermath(List.of(), Collections.emptySortedSet());
 
@@ -45,7 +47,7 @@ public record Aftermath(
 
     /** With nothing but disks and traitors. */
     public Aftermath(List<Insight> onDisks, SortedSet<NodeId> liars) {
-        this(onDisks, liars, null, new TreeMap<>(), List.of(), 0, 0, null);
+        this(onDisks, liars, null, new TreeMap<>(), List.of(), 0, 0, null, CheckedSteps.NONE);
     }
 
     /** The part that concerns these nodes. */
@@ -60,6 +62,7 @@ public record Aftermath(
                 exceptions.stream().filter(one -> concerned.test(one.node())).toList(),
                 localMessages,
                 endNanos,
-                storm);
+                storm,
+                steps);
     }
 }

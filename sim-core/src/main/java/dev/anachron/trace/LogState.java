@@ -25,6 +25,9 @@ public class LogState {
     /** The last index in the state that a node without a log found on its disk; 0 if there is none. */
     private long resumed;
 
+    /** The entries that installed snapshots have replaced. They return at a restart if those were not saved. */
+    private transient ByPosition<Fact.Append> replaced = new ByPosition<>();
+
     /**
      * A node that has noted nothing.
      *
@@ -39,7 +42,7 @@ public class LogState {
         if (fact instanceof Fact.Role taken) {
             role = taken;
             term = taken.epoch();
-        } else if (fact instanceof Fact.Append append) {
+        } else if (fact instanceof Fact.Append append && append.entry().position() > 0) {
             log.put(append.entry().position(), append);
             hasLog = true;
         } else if (fact instanceof Fact.Accepted accepted) {
@@ -56,13 +59,25 @@ public class LogState {
             applied = apply.entry();
         } else if (fact instanceof Fact.Recover recover) {
             log = disk.copy();
+            copyUpTo(replaced.last(), replaced, log);
+            replaced = new ByPosition<>();
             log.removeFrom(recover.lastIndex() + 1);
             resumed = hasLog ? 0 : recover.lastIndex();
         } else if (fact instanceof Fact.Snapshot snapshot && snapshot.installed()) {
+            copyUpTo(snapshot.last().position(), log, replaced);
             base = snapshot.last();
             applied = base;
             log.removeUpTo(base.position());
             committed = Math.max(committed, base.position());
+        }
+    }
+
+    private void copyUpTo(long last, ByPosition<Fact.Append> from, ByPosition<Fact.Append> to) {
+        for (long index = base.position() + 1; index <= Math.min(last, from.last()); index++) {
+            Fact.Append entry = from.get(index);
+            if (entry != null) {
+                to.putIfAbsent(index, entry);
+            }
         }
     }
 

@@ -34,7 +34,7 @@ public final class LogStates {
         } else if (event instanceof ProcessChanged changed) {
             LogState state = of(changed.node());
             if (changed.change() == ProcessChanged.Change.CRASHED) {
-                state.loseMemory(!state.log().isEmpty());
+                state.loseMemory(state.lastIndex() > 0);
             }
         }
     }

@@ -50,7 +50,8 @@ final class HuntArguments {
             names = "--promise",
             paramLabel = "NAME",
             split = ",",
-            description = "Judge only these: checkers, liveness, or numbers that 'expect' limits.")
+            description =
+                    "Judge only these: checkers, rules of steps, liveness, or numbers that 'expect' limits.")
     List<String> promises = new ArrayList<>();
 
     @Option(
@@ -75,7 +76,8 @@ final class HuntArguments {
             paramLabel = "PART",
             split = ",",
             converter = PartConverter.class,
-            description = "Leave these as the scenario has them: nodes, latency, load.")
+            description =
+                    "Leave these as the scenario has them: nodes, latency, load, operations, retries, thresholds.")
     List<Scope.Part> kept = new ArrayList<>();
 
     @Option(

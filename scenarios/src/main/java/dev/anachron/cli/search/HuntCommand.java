@@ -132,6 +132,9 @@ public final class HuntCommand extends Subcommand {
             progress.found(all);
             if (all.isEmpty() || hunting.all) {
                 text.statistics(result.statistics(), result.failedRuns().size());
+                if (result.statistics().runs() > 0) {
+                    text.unreached(hunt.unreached(result.statistics()));
+                }
             }
             if (result.outcome() == SearchOutcome.UNDECIDED) {
                 text.undecided(result.doubts());
@@ -194,6 +197,8 @@ public final class HuntCommand extends Subcommand {
             if (told.isPresent()) {
                 told.get().write(folder, Rendering.USUAL, Shell.found(folder));
                 progress.written(failedRun);
+                hunt.firstWrongStep(failedRun, smallest)
+                        .ifPresent(step -> text.wrongStep(step.getKey(), step.getValue()));
                 text.smallest(told.get(), folder);
             } else {
                 Path file = Path.of(folder + ".yaml");

@@ -2,17 +2,25 @@ package dev.anachron.cli.search;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+import dev.anachron.base.Enumerations;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.report.Doubt;
+import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.hunt.FailedRun;
 import dev.anachron.search.hunt.Hunt;
 import dev.anachron.search.hunt.HuntStatistics;
+import dev.anachron.search.hunt.Unreached;
 import dev.anachron.search.shrink.Specimen;
+import dev.anachron.spi.Spelling;
+import dev.anachron.spi.StepRule;
+import dev.anachron.trace.BrokenRule;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -35,6 +43,20 @@ record HuntText(Terminal terminal) {
                 || !variant.drawn().isNothing()) {
             line(
                     "It draws its own faults and load, and leaves out the scenario's faults and script.");
+        }
+        if (!hunt.operations().isEmpty()) {
+            line("Clients also try "
+                    + Enumerations.all(
+                            hunt.operations().stream().map(Spelling::of).toList())
+                    + ", which work without faults; --keep operations prevents that.");
+        }
+        if (!hunt.thresholds().isEmpty()) {
+            line("It also changes " + Enumerations.all(hunt.thresholds())
+                    + "; --keep thresholds prevents that.");
+        }
+        if (!hunt.unusableValues().isEmpty()) {
+            line("It leaves out these free values, which are invalid here or weaken a promise: "
+                    + Terminal.harmless(String.join(", ", hunt.unusableValues())) + ".");
         }
         if (!unpromised.isEmpty()) {
             line("Not promised with these settings and levels, so judged only with --promise: "
@@ -89,6 +111,31 @@ record HuntText(Terminal terminal) {
         }
     }
 
+    void unreached(Unreached gaps) {
+        List<String> clauses = new ArrayList<>();
+        gaps.situations().forEach(situation -> clauses.add(situation.absence()));
+        if (!gaps.messages().isEmpty()) {
+            clauses.add(Terminal.harmless(Enumerations.all(gaps.messages()))
+                    + (gaps.messages().size() == 1 ? " was" : " were") + " never sent");
+        }
+        if (!gaps.faults().isEmpty()) {
+            clauses.add("no fault of these kinds had an effect: "
+                    + Enumerations.all(
+                            gaps.faults().stream().map(RandomFaultKind::text).toList()));
+        }
+        if (!gaps.rules().isEmpty()) {
+            clauses.add("no step tested these rules, for lack of an occasion or of facts:  "
+                    + Enumerations.all(gaps.rules().stream().map(StepRule::text).toList()));
+        }
+        if (gaps.lacksRules()) {
+            clauses.add(
+                    "single steps were not checked, since the protocol declares no stepRules()");
+        }
+        for (int i = 0; i < clauses.size(); i++) {
+            field(i == 0 ? "unreached" : "", clauses.get(i));
+        }
+    }
+
     void undecided(List<Doubt> doubts) {
         line(terminal.doubtful("Undecided") + ": " + Doubt.joined(doubts) + ".");
     }
@@ -97,6 +144,12 @@ record HuntText(Terminal terminal) {
         line("");
         line("Found in run " + Digits.grouped(failedRun.run()) + ": "
                 + failedRun.symptom().title() + ".");
+        if (failedRun.symptom().kind() == Symptom.Kind.RULE) {
+            line("No promise that the hunt judges broke in that run.");
+        } else if (failedRun.symptom().kind() == Symptom.Kind.CONTRADICTION) {
+            line(
+                    "Its log cannot be judged. Either a fact is missing or wrong, or the node did not save what it noted.");
+        }
         terminal.out().flush();
     }
 
@@ -106,6 +159,11 @@ record HuntText(Terminal terminal) {
                 + failedRun.symptom().title() + ".");
         line(
                 "It differs from the findings above in its kinds of faults or its damage, so it may have another cause.");
+    }
+
+    void wrongStep(StepRule rule, BrokenRule step) {
+        line(Terminal.harmless("In the scenario below, the first wrong step breaks the rule "
+                + rule.text() + ". " + step.reason()));
     }
 
     void smallest(Specimen specimen, Path folder) {

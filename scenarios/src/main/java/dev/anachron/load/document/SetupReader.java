@@ -38,7 +38,9 @@ import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.scenario.Setup.ScriptStep;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the set-up of a variant, so everything except the scenario's head. */
@@ -48,6 +50,9 @@ public final class SetupReader {
     private final CaptionsReader captions = new CaptionsReader();
     /** The checkers that apply to clients of this cluster. */
     private List<Checker> fitting;
+
+    private BiFunction<Tree, Problems, List<PlannedFault>> faultsReader =
+            (some, found) -> List.of();
 
     public SetupReader(Catalogues catalogues, Problems problems) {
         this.catalogues = catalogues;
@@ -86,6 +91,7 @@ public final class SetupReader {
                     .filter(checker -> checker == Checkers.DURABILITY
                             || checker == Checkers.NO_EXCEPTIONS
                             || checker == NoStorms.CHECKER
+                            || Checkers.OF_STEPS.contains(checker)
                             || Checkers.TRANSACTIONS.contains(checker) == transactions)
                     .toList();
         }
@@ -99,9 +105,12 @@ public final class SetupReader {
                 .read(top.find("script"), clients);
         List<String> versions =
                 cluster == null ? List.of() : List.copyOf(cluster.versions().keySet());
-        List<PlannedFault> faults = new FaultsReader(
-                        problems, parties, moments, types, versions, captions)
-                .read(top.find("faults"), catalogues.faults());
+        faultsReader = (some, found) -> new FaultsReader(
+                        found, parties, moments, types, versions, captions)
+                .read(some, catalogues.faults());
+        Tree written = top.find("faults");
+        List<PlannedFault> faults =
+                written == null ? List.of() : faultsReader.apply(written, problems);
         if (cluster != null && problems.isEmpty()) {
             cluster.versions()
                     .forEach((name, version) ->
@@ -123,6 +132,13 @@ public final class SetupReader {
         for (Problem problem : found.all()) {
             VersionsReader.report(version, problem.place(), problem.text(), problems);
         }
+    }
+
+    /** Reads other faults for the set-up that was read last; empty if one is invalid. */
+    public Optional<List<PlannedFault>> otherFaults(Tree list) {
+        Problems found = new Problems();
+        List<PlannedFault> faults = faultsReader.apply(list, found);
+        return found.isEmpty() ? Optional.of(faults) : Optional.empty();
     }
 
     /** The notes of the set-up that was read last. */

@@ -32,7 +32,7 @@ public record RandomFault(
 
     /** Whether it never ends. */
     public boolean forGood() {
-        return kind.lasts() && forNanos == SimTime.NEVER && until == null;
+        return kind.forGood() && forNanos == SimTime.NEVER && until == null;
     }
 
     /** The fault as an item of {@code faults}. */

@@ -24,6 +24,7 @@ public enum RandomFaultKind {
     MEMBERSHIP(5, InNemesis.UNUSED),
     TRANSFER(3, InNemesis.UNUSED),
     BYZANTINE(15, InNemesis.UNUSED),
+    REPLAY(3, InNemesis.UNUSED),
     CORRUPT(0, InNemesis.DISTURBS, DrawnSetting.SHARE),
     JAM(0, InNemesis.TAKES_OUT),
     SLOW(0, InNemesis.DISTURBS, DrawnSetting.TIMES);

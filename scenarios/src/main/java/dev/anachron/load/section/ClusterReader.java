@@ -5,6 +5,7 @@ import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
+import dev.anachron.check.Checkers;
 import dev.anachron.fault.Targets;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemProfile;
@@ -124,10 +125,12 @@ public final class ClusterReader {
     private static final Latency DISK_WRITE = Latency.constant(300_000);
 
     private final Fields fields;
+    private final boolean checksSteps;
     private final Problems problems;
     private final List<String> routers;
 
-    private ClusterReader(Fields fields) {
+    private ClusterReader(Fields fields, boolean checksSteps) {
+        this.checksSteps = checksSteps;
         this.fields = fields;
         this.problems = fields.problems();
         this.routers = names(fields.find("routers"), "'routers'");
@@ -137,7 +140,9 @@ public final class ClusterReader {
     public static @Nullable ClusterReader of(Fields top) {
         Tree tree = top.need("cluster", "{ protocol: raft, nodes: 3 }");
         Fields fields = tree == null ? null : Fields.of(tree, "'cluster'", KEYS, top.problems());
-        return fields == null ? null : new ClusterReader(fields);
+        boolean checksSteps = top.find("expect") instanceof Tree.Mapping expected
+                && expected.entries().stream().anyMatch(one -> Checkers.isOfSteps(one.key()));
+        return fields == null ? null : new ClusterReader(fields, checksSteps);
     }
 
     /** The names of the nodes, with routers last. Names that cannot be read are missing. */
@@ -256,7 +261,8 @@ public final class ClusterReader {
                 new LatencyReader(problems).read(disk.find("write"), DISK_WRITE),
                 disk.read("sync", ClusterReader::sync, 0L),
                 fields.read("queue", ClusterReader::queue, 0L),
-                fields.read(ON_EXCEPTION, Names.oneOf(AFTER_EXCEPTION), "stop").equals("crash"));
+                fields.read(ON_EXCEPTION, Names.oneOf(AFTER_EXCEPTION), "stop").equals("crash"),
+                checksSteps);
         Settings settings = protocol == null ? null : settings(protocol, parties);
         if (protocol == null || settings == null) {
             return null;

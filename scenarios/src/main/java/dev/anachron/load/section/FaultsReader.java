@@ -6,6 +6,7 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultKind.Arguments;
 import dev.anachron.fault.Filter;
 import dev.anachron.fault.Trigger;
+import dev.anachron.fault.link.Replay;
 import dev.anachron.fault.process.Upgrade;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Format;
@@ -230,6 +231,14 @@ public final class FaultsReader {
         Fault fault = made(kind, arguments, fields.placeOf(kind.name()));
         if (fault != null && kind.lasting() && !fault.lasts()) {
             refuseLength(fields, "this " + kind.name() + " fault");
+        }
+        if (kind.equals(Replay.KIND)
+                && length == SimTime.NEVER
+                && every == SimTime.NEVER
+                && until == null) {
+            problems.notice(
+                    fields.place(),
+                    "messages return only when this fault ends; expected 'for' or 'until'");
         }
         return fault == null ? null : new PlannedFault(at, length, every, fault, when, until);
     }

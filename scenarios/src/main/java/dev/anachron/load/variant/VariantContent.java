@@ -26,7 +26,8 @@ public record VariantContent(
         @Nullable Setup setup,
         List<Expectation> expectations,
         List<Published> published,
-        List<Caption> captions) {
+        List<Caption> captions,
+        SetupReader reader) {
 
     /**
      * Reads a variant. If it fits only the protocol that an earlier release had for its system, it
@@ -76,6 +77,7 @@ public record VariantContent(
                 reader.setup(resolved.tree()),
                 reader.expectations(resolved.tree()),
                 reader.published(resolved.tree()),
-                reader.captions());
+                reader.captions(),
+                reader);
     }
 }

@@ -7,6 +7,7 @@ import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Aftermath;
+import dev.anachron.trace.FactContradictions;
 import dev.anachron.trace.NodeException;
 import dev.anachron.trace.Storm;
 
@@ -29,6 +30,10 @@ public record Symptom(Kind kind, String subject, String line, Proof proof, Strin
     public enum Kind {
         /** A checker or a limit found a violation. */
         VIOLATION,
+        /** A step broke a rule of the protocol, but no promise broke. */
+        RULE,
+        /** The facts of a node contradict each other. */
+        CONTRADICTION,
         /** Nodes kept themselves busy with messages or timers. */
         STORM,
         /** A healthy cluster did not serve. */
@@ -73,9 +78,11 @@ public record Symptom(Kind kind, String subject, String line, Proof proof, Strin
         return switch (promise) {
             case Storm.PROMISE -> of(Objects.requireNonNull(end.storm()));
             case NoExceptions.NAME -> of(end.exceptions().get(0));
+            case FactContradictions.PROMISE ->
+                new Symptom(Kind.CONTRADICTION, promise, verdict.reason());
             default ->
                 new Symptom(
-                        Kind.VIOLATION,
+                        Checkers.isOfSteps(promise) ? Kind.RULE : Kind.VIOLATION,
                         promise,
                         "",
                         CHECKERS.contains(promise) ? proof(verdict, run) : Proof.NUMBER,
@@ -133,6 +140,8 @@ public record Symptom(Kind kind, String subject, String line, Proof proof, Strin
     public String title() {
         return switch (kind) {
             case VIOLATION -> subject + " is violated";
+            case RULE -> "a step breaks the rule " + subject;
+            case CONTRADICTION -> "the facts of a node contradict each other";
             case STORM ->
                 proof == Proof.TIMERS
                         ? "a node spins in a storm of timers"

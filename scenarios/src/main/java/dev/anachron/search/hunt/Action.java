@@ -60,7 +60,7 @@ final class Action {
         boolean leads = sampler.vocabulary().cues().contains(Cue.ELECTION);
         boolean ofFollower = kind == RandomFaultKind.TIMEOUT || kind == RandomFaultKind.TRANSFER;
         boolean ofMessages = switch (kind) {
-            case HOLD, LOSS, DELAY, DUPLICATE, REORDER -> true;
+            case HOLD, LOSS, DELAY, DUPLICATE, REORDER, REPLAY -> true;
             default -> false;
         };
         boolean ofAnyParty =
@@ -97,6 +97,9 @@ final class Action {
     List<RandomFault> strikes(
             long atNanos, Tree.@Nullable Mapping event, long afterNanos, List<String> nodes) {
         String target = target(nodes);
+        if (kind == RandomFaultKind.DISK && configuration.damagesDisks() && form % 3 > 0) {
+            return damage(atNanos, nodes.get(0));
+        }
         Object argument = argument(target, nodes);
         if (!bothWays || !(argument instanceof Tree.Mapping messages)) {
             return argument == null
@@ -111,6 +114,22 @@ final class Action {
                 event == null
                         ? strike(atNanos + laterNanos, null, 0, outgoing)
                         : strike(atNanos, event, afterNanos + laterNanos, outgoing));
+    }
+
+    /** Damage shows only when the node starts again, so that is part of it. */
+    private List<RandomFault> damage(long atNanos, String node) {
+        long lengthNanos = Times.rounded(scaleNanos);
+        Tree harm = switch (form % 4) {
+            case 0 -> TREES.map("on", node, "rollback", "1h");
+            case 1 -> TREES.map("on", node, "rollback", Times.length(scaleNanos));
+            case 2 -> TREES.map("on", node, "lost", "100%");
+            default -> TREES.map("on", node, "torn", true);
+        };
+        return List.of(
+                new RandomFault(
+                        kind, atNanos, form % 4 < 2 ? SimTime.NEVER : 2 * lengthNanos, harm),
+                new RandomFault(
+                        RandomFaultKind.POWER_CUT, atNanos + lengthNanos, lengthNanos, node));
     }
 
     private RandomFault strike(
@@ -148,7 +167,12 @@ final class Action {
         List<String> two = target.equals(last) ? List.of(target) : List.of(target, last);
         return switch (kind) {
             case PARTITION -> nodes.size() < 2 ? null : partition(target, two, nodes);
-            case HOLD -> messages(target, last);
+            case HOLD ->
+                form % 5 == 0
+                        ? messages(target, last).with(TREES.entry("at-most", 1))
+                        : messages(target, last);
+            case REPLAY ->
+                messages(target, last).with(TREES.entry("share", form % 5 < 2 ? "100%" : "30%"));
             case CRASH, RESTART, POWER_CUT -> form % 8 == 0 ? "all" : form % 8 == 1 ? two : target;
             case PAUSE -> form % 3 == 0 ? TREES.map("on", target, "within", "handler") : target;
             case TIMEOUT -> form % 2 == 0 ? two : target;

@@ -58,9 +58,10 @@ final class Calibration implements Observer {
     static Calibration of(Setup calm) {
         Calibration calibration = new Calibration(calm);
         try {
-            calibration.endNanos = SecondLook.observed(
-                            calm.lasting(LONGEST_NANOS), 1, events -> {}, calibration)
-                    .simulatedNanos();
+            calibration.endNanos = Watchdog.over(overseer -> SecondLook.observed(
+                                    calm.lasting(LONGEST_NANOS), 1, overseer, calibration)
+                            .simulatedNanos())
+                    .orElse(0L);
         } catch (SimulationException e) {
             // The hunt will report it, with the smallest scenario.
         }
@@ -108,6 +109,11 @@ final class Calibration implements Observer {
         return nowNanos >= TIMEOUTS * longestNanos
                 ? !hasClients || operations.size() >= OPERATIONS || messages >= MESSAGES_AT_MOST
                 : messages >= 10 * MESSAGES_AT_MOST;
+    }
+
+    /** Whether its run came to an end. Otherwise no other calm run would. */
+    boolean ended() {
+        return endNanos > 0;
     }
 
     private static long median(List<Long> some) {

@@ -23,6 +23,7 @@ final class ClusterState {
 
     private static final class Replica {
         int role;
+        boolean hasLed;
         long epoch;
         long votedIn = -1;
         long length;
@@ -52,7 +53,8 @@ final class ClusterState {
         } else if (fact instanceof Fact.Commit commit) {
             replica.committed = commit.index();
         } else if (fact instanceof Fact.Role role) {
-            replica.role = role.leads() ? 2 : role.stands() ? 1 : 0;
+            replica.role = role.leads() ? (replica.hasLed ? 3 : 2) : role.stands() ? 1 : 0;
+            replica.hasLed |= role.leads();
             replica.epoch = role.epoch();
         } else if (fact instanceof Fact.Voted vote) {
             replica.votedIn = vote.epoch();

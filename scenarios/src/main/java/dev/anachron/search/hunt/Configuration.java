@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param kinds the kinds of faults that it must survive, each as often as it is to be drawn
  * @param traitors the nodes that may lie
  * @param finalReads whether it ends with reads at every node
+ * @param damagesDisks whether disks may lose what they have saved
  */
 record Configuration(
         Draft draft,
@@ -30,10 +32,11 @@ record Configuration(
         TimeScales scales,
         List<RandomFaultKind> kinds,
         List<String> traitors,
-        boolean finalReads) {
+        boolean finalReads,
+        boolean damagesDisks) {
 
     static Configuration draw(Subject subject, RandomStream random) {
-        Subject.Size size = random.chance(0.5) ? subject.sizes.get(0) : random.pick(subject.sizes);
+        Subject.Size size = random.chance(0.3) ? subject.sizes.get(0) : random.pick(subject.sizes);
         Draft draft = size.draft();
         for (Map.Entry<String, List<String>> setting : subject.varied.entrySet()) {
             draft = draft.with(
@@ -41,6 +44,12 @@ record Configuration(
                     FaultSampler.TREES.of(random.pick(setting.getValue())));
         }
         Setup calm = subject.varied.isEmpty() ? size.setup() : draft.setup().orElse(size.setup());
+        for (Map.Entry<String, List<String>> free : subject.thresholds.entrySet()) {
+            if (random.chance(0.4)) {
+                draft = draft.withText(
+                        "cluster.settings." + free.getKey(), random.pick(free.getValue()));
+            }
+        }
         RequiredPromises.Row row = row(subject, calm, random);
         TimeScales scales = TimeScales.draw(subject, random);
         if (!subject.scope.keeps(Scope.Part.LATENCY)
@@ -48,9 +57,17 @@ record Configuration(
             draft = draft.with(
                     "network.latency", scales.latency(subject.timeoutsNanos.get(0), random));
         }
+        Set<FailureMode> tolerated = new TreeSet<>(row.tolerated());
+        // Such a protocol need not recover from reordering, so only runs without it test that it
+        // recovers.
+        if (calm.cluster().protocol().reliesOnOrder()
+                && subject.scope.faults().isEmpty()
+                && random.chance(0.5)) {
+            tolerated.remove(FailureMode.REORDERING);
+        }
         // Kinds that the user names are equally important.
         List<RandomFaultKind> kinds = subject.kinds.stream()
-                .filter(kind -> isWithin(kind, row.tolerated()))
+                .filter(kind -> isWithin(kind, tolerated))
                 .filter(kind -> kind != RandomFaultKind.BYZANTINE || row.traitors() > 0)
                 .filter(kind -> kind != RandomFaultKind.POWER_CUT
                         || calm.cluster().work().flushEveryNanos() == 0
@@ -67,14 +84,19 @@ record Configuration(
                 scales,
                 kinds,
                 (random.chance(0.5) ? nodes : random.shuffled(nodes)).subList(0, row.traitors()),
-                row.promises().stream().anyMatch(RequiredPromises::needsFinalReads));
+                row.promises().stream().anyMatch(RequiredPromises::needsFinalReads),
+                row.tolerated().contains(FailureMode.STORAGE_LOSS)
+                        && subject.scope.faults().contains(RandomFaultKind.DISK));
     }
 
-    /** The promises to aim at. With fewer kinds of faults more promises are judged, so such a row is preferred. */
+    /** The promises to aim at. With fewer kinds of faults more promises are judged, so such a row is preferred unless the user names faults. */
     private static RequiredPromises.Row row(Subject subject, Setup calm, RandomStream random) {
         List<RequiredPromises.Row> rows = subject.requiredPromises.rows(calm);
         if (rows.isEmpty()) {
             return new RequiredPromises.Row(List.of(), EnumSet.copyOf(FailureMode.BENIGN), 0, true);
+        }
+        if (!subject.scope.faults().isEmpty()) {
+            return random.pick(rows);
         }
         return Stream.of(random.pick(rows), random.pick(rows), random.pick(rows))
                 .min(Comparator.comparingInt(one -> one.tolerated().size()))
@@ -94,6 +116,8 @@ record Configuration(
                     case TIMEOUT, CLOCK -> List.of(FailureMode.WRONG_CLOCKS);
                     case PAUSE, DELAY, DISK -> List.of(FailureMode.DELAY);
                     case DUPLICATE -> List.of(FailureMode.DUPLICATION);
+                    case REPLAY ->
+                        List.of(FailureMode.DUPLICATION, FailureMode.DELAY, FailureMode.REORDERING);
                     case MEMBERSHIP, TRANSFER -> List.of(FailureMode.RECONFIGURATION);
                     case BYZANTINE -> List.of(FailureMode.TRAITORS);
                     case CORRUPT, JAM, SLOW ->

@@ -2,12 +2,12 @@ package dev.anachron.search.hunt;
 
 import dev.anachron.base.RandomStream;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The states that the runs of a round have reached, and the runs that reached them soonest. */
@@ -17,14 +17,12 @@ final class Coverage {
     private static final int CANDIDATES = 24;
 
     final Vocabulary vocabulary;
+    final Set<Situation> situations = EnumSet.noneOf(Situation.class);
 
     private final Map<Long, Visit> visits = new HashMap<>();
     private final List<Visit> corpus = new ArrayList<>();
     private @Nullable Experiment running;
     private int run;
-
-    /** Changes as long as runs go on, for a thread that looks for one that hangs. */
-    final AtomicLong pulse = new AtomicLong();
 
     /** The way to a state that takes least time, and how many runs were there. */
     static final class Visit {
@@ -84,7 +82,8 @@ final class Coverage {
         return visit.runs
                 * (4
                         + (double) visit.atNanos
-                                / visit.experiment.configuration().scales().gapNanos());
+                                / visit.experiment.configuration().scales().gapNanos()
+                        + visit.experiment.faults().size() / 2.0);
     }
 
     Set<Long> states() {

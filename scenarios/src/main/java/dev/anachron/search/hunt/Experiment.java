@@ -30,15 +30,19 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
                 .toList();
     }
 
-    /** The scenario. It is long enough for faults that strike late, and for the quiet time after them. */
+    /** Long enough for faults that strike late, and for the quiet time after them. */
+    long durationNanos(Subject subject) {
+        return endNanos + 3 * subject.quietNanos() + SimTime.seconds(3);
+    }
+
+    /** The scenario. */
     Draft draft(Subject subject) {
         Draft draft = configuration
                 .draft()
                 .with("seed", FaultSampler.TREES.of(seed))
                 .with(
                         "duration",
-                        FaultSampler.TREES.of(Quantities.durationText(
-                                endNanos + 3 * subject.quietNanos() + SimTime.seconds(3))));
+                        FaultSampler.TREES.of(Quantities.durationText(durationNanos(subject))));
         long lastNanos =
                 faults.stream().mapToLong(RandomFault::atNanos).reduce(endNanos, Math::max);
         Optional<Draft> asWritten =

@@ -47,7 +47,9 @@ public record FailedRun(
     public boolean repeats(FailedRun other) {
         return sharesCauseWith(other)
                 && (symptom.kind() == Symptom.Kind.EXCEPTION
-                        || (suffered.equals(other.suffered)
+                        || symptom.kind() == Symptom.Kind.RULE
+                        || (other.symptom.kind() != Symptom.Kind.RULE
+                                && suffered.equals(other.suffered)
                                 && damagesLogs() == other.damagesLogs()));
     }
 

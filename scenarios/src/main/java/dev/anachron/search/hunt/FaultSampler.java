@@ -2,10 +2,12 @@ package dev.anachron.search.hunt;
 
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
+import dev.anachron.fault.Cue;
 import dev.anachron.fault.Targets;
 import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.Parties;
+import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.Place;
 
@@ -27,15 +29,18 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
     Experiment fresh() {
         TimeScales scales = configuration.scales();
         long fromNanos = random.chance(0.5) ? 0 : random.between(0, 2 * scales.timeoutNanos());
-        RandomStream ofLeaders = random.child("leaders");
-        if (LeaderChanges.arePossible(configuration, vocabulary) && ofLeaders.chance(0.4)) {
-            return new LeaderChanges(configuration, ofLeaders).experiment();
+        if (FaultsByRound.arePossible(this) && random.chance(0.4)) {
+            return new FaultsByRound(this)
+                    .experiment(
+                            random.between(1, 999_999),
+                            List.of(),
+                            random.between(scales.timeoutNanos() / 2, 2 * scales.timeoutNanos()));
         }
         return drawn(
                 random.between(1, 999_999),
                 List.of(),
                 fromNanos,
-                Math.max(2 * scales.timeoutNanos(), scales.gapNanos() * random.between(6, 24)));
+                Math.max(2 * scales.timeoutNanos(), scales.gapNanos() * random.between(5, 20)));
     }
 
     /** An experiment that is the same as another one up to a moment, and has other faults from then on. */
@@ -43,6 +48,13 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         List<RandomFault> before = parent.faults().stream()
                 .filter(strike -> strike.atNanos() <= fromNanos && !strike.forGood())
                 .toList();
+        if (FaultsByRound.arePossible(this) && random.chance(0.2)) {
+            return new FaultsByRound(this)
+                    .experiment(
+                            parent.seed(),
+                            before,
+                            fromNanos + configuration.scales().latencyNanos());
+        }
         return drawn(
                 parent.seed(),
                 before,
@@ -69,8 +81,10 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
             int times = (int) random.between(1, Math.max(2, Math.min(20, 3 * gaps / patterns)));
             faults.addAll(new FaultPattern(this).strikes(fromNanos, spanNanos, times));
         }
+        limit(faults.subList(before.size(), faults.size()), RandomFaultKind.REPLAY);
         if (before.isEmpty()) {
             faults.addAll(0, background(fromNanos, spanNanos));
+            faults.addAll(replays(fromNanos + spanNanos));
         }
         limit(faults, RandomFaultKind.DUPLICATE);
         limit(faults, RandomFaultKind.BYZANTINE);
@@ -108,8 +122,39 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         return strikes;
     }
 
+    /** All that a node has got so far returns when it begins something anew, and may mistake that for answers. */
+    private List<RandomFault> replays(long endNanos) {
+        List<Cue> beginnings = Stream.of(Cue.CANDIDACY, Cue.ELECTION, Cue.RESTART)
+                .filter(vocabulary.cues()::contains)
+                .toList();
+        if (beginnings.isEmpty()
+                || !configuration.kinds().contains(RandomFaultKind.REPLAY)
+                || !random.chance(0.15)) {
+            return List.of();
+        }
+        Cue cue = random.pick(beginnings);
+        List<RandomFault> strikes = new ArrayList<>();
+        for (String node : configuration.nodes()) {
+            Tree until = TREES.map(
+                    "event",
+                    cue.text(),
+                    "on",
+                    node,
+                    "nth",
+                    cue == Cue.RESTART ? 1 : random.between(2, 3));
+            strikes.add(new RandomFault(
+                    RandomFaultKind.REPLAY,
+                    0,
+                    null,
+                    until,
+                    Times.rounded(endNanos),
+                    TREES.map("to", node, "share", random.pick(List.of("50%", "100%")))));
+        }
+        return strikes;
+    }
+
     /** Keeps the first few of a kind. Each fault that duplicates or replays messages also copies the copies of the others. */
-    private static void limit(List<RandomFault> faults, RandomFaultKind kind) {
+    static void limit(List<RandomFault> faults, RandomFaultKind kind) {
         List<RandomFault> surplus = faults.stream()
                 .filter(strike -> strike.kind() == kind)
                 .skip(COPYING_AT_MOST)

@@ -6,14 +6,18 @@ import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.report.Doubt;
 import dev.anachron.report.SearchOutcome;
+import dev.anachron.run.bounded.Symptom;
 import dev.anachron.search.parallel.Engine;
 import dev.anachron.search.parallel.InOrder;
 import dev.anachron.search.shrink.Shrink;
 import dev.anachron.search.shrink.Specimen;
+import dev.anachron.spi.StepRule;
 import dev.anachron.store.TraceStores;
 import dev.anachron.sweep.Design.Part;
+import dev.anachron.trace.BrokenRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +115,37 @@ public final class Hunt {
                         && !follows(promise, stated))
                 .distinct()
                 .toList();
+    }
+
+    /** The kinds of operations that it tries beside those of the scenario. */
+    public List<OtherOperation> operations() {
+        return subject.operations;
+    }
+
+    /** The settings that it changes because the protocol marks them as free. */
+    public List<String> thresholds() {
+        return List.copyOf(subject.thresholds.keySet());
+    }
+
+    /** The free values that it cannot use, each as {@code name=value}. */
+    public List<String> unusableValues() {
+        return List.copyOf(subject.unusableValues);
+    }
+
+    /** The rule that broke first on the way to a broken promise, which is closer to the mistake. */
+    public Optional<Map.Entry<StepRule, BrokenRule>> firstWrongStep(
+            FailedRun failedRun, Draft smallest) {
+        return smallest.setup()
+                .filter(setup -> failedRun.symptom().kind() == Symptom.Kind.VIOLATION)
+                .map(setup ->
+                        new Oracle(subject).judge(setup, smallest.seed(), null).assessment())
+                .flatMap(ended ->
+                        ended.run().trace().aftermath().steps().broken().entrySet().stream()
+                                .findFirst());
+    }
+
+    public Unreached unreached(HuntStatistics statistics) {
+        return Unreached.by(statistics, subject);
     }
 
     private static boolean follows(String promise, List<String> others) {

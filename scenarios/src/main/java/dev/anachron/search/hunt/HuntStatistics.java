@@ -1,14 +1,17 @@
 package dev.anachron.search.hunt;
 
 import dev.anachron.engine.Run;
+import dev.anachron.fault.disk.DiskFault;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Doubt;
 import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.scenario.Setup;
+import dev.anachron.spi.FailureMode;
 
 import java.io.Serializable;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +36,8 @@ public final class HuntStatistics implements Serializable {
     private final TreeMap<String, Long> faults = new TreeMap<>();
     private final TreeMap<String, Long> tested = new TreeMap<>();
     private final HashSet<Long> states = new HashSet<>();
+    private final EnumSet<Situation> situations = EnumSet.noneOf(Situation.class);
+    private final TreeSet<String> messages = new TreeSet<>();
 
     /** Counts an experiment that the scenario could not take. */
     void addInvalid() {
@@ -40,7 +45,7 @@ public final class HuntStatistics implements Serializable {
         undecided++;
     }
 
-    void add(Experiment experiment, RunResult result) {
+    void add(Experiment experiment, Setup setup, RunResult result) {
         runs++;
         undecided += result instanceof RunResult.OutOfBudget ? 1 : 0;
         Setup.Cluster cluster = experiment.configuration().calm().cluster();
@@ -57,6 +62,12 @@ public final class HuntStatistics implements Serializable {
                 if (fault.hadEffect() && fault.planned() < experiment.faults().size()) {
                     faults.merge(
                             experiment.faults().get(fault.planned()).kind().text(), 1L, Long::sum);
+                    if (setup.faults().get(fault.planned()).fault() instanceof DiskFault disk) {
+                        situations.add(
+                                disk.failureModes().contains(FailureMode.STORAGE_LOSS)
+                                        ? Situation.DAMAGED_DISK
+                                        : Situation.SLOW_DISK);
+                    }
                 }
             }
         }
@@ -80,8 +91,19 @@ public final class HuntStatistics implements Serializable {
                 .toList();
     }
 
-    void reached(Set<Long> some) {
-        states.addAll(some);
+    void reached(Coverage coverage) {
+        states.addAll(coverage.states());
+        situations.addAll(coverage.situations);
+        messages.addAll(coverage.vocabulary.types());
+    }
+
+    Set<Situation> situations() {
+        return situations;
+    }
+
+    /** The types that were sent. */
+    Set<String> messages() {
+        return messages;
     }
 
     void add(HuntStatistics round) {
@@ -94,6 +116,8 @@ public final class HuntStatistics implements Serializable {
         round.faults.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
         round.tested.forEach((promise, count) -> tested.merge(promise, count, Long::sum));
         states.addAll(round.states);
+        situations.addAll(round.situations);
+        messages.addAll(round.messages);
     }
 
     public long runs() {

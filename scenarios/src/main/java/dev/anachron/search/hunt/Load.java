@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Chooses the clients of an experiment. Their workloads and levels stay; how often and whom they ask changes. */
+/** Chooses the clients of an experiment. Their levels stay; what, how often and whom they ask changes. */
 final class Load {
 
     private static final Trees TREES = FaultSampler.TREES;
@@ -119,29 +119,39 @@ final class Load {
         boolean oneKey = random.chance(0.7)
                 && !calm.cluster().shards().divided()
                 && !calm.cluster().transactions();
+        OtherOperation other = subject.operations.isEmpty() || random.chance(0.6)
+                ? null
+                : random.chance(0.6) ? subject.operations.get(0) : random.pick(subject.operations);
         List<Tree> clients = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Tree.Mapping client = client(frame, i + 1);
             ClientPlan plan = calm.clients().get(i);
             if (plan.workload() != null && !plan.hasSession()) {
-                // One that gives up soon piles operations up at a node that cannot commit them.
-                boolean impatient = i > 0 && random.chance(0.15);
                 long hastyNanos = Times.rounded(8 * scales.latencyNanos());
-                client = impatient
-                        ? paced(
-                                client,
-                                plan,
-                                Math.min(gapNanos, 2 * hastyNanos),
-                                hastyNanos * 9 / 10,
-                                hastyNanos)
-                        : paced(
-                                client,
-                                plan,
-                                gapNanos,
-                                retryNanos,
-                                Times.rounded(
-                                        retryNanos * (calm.cluster().nodes().size() + 2)));
-                client = withWorkload(client, plan, reads, oneKey);
+                long timeoutNanos =
+                        Times.rounded(retryNanos * (calm.cluster().nodes().size() + 2));
+                if (subject.scope.keeps(Scope.Part.RETRIES)) {
+                    client = paced(client, gapNanos);
+                } else if (i > 0 && random.chance(0.15)) {
+                    // One that gives up soon piles operations up at a node that cannot commit them.
+                    client = retrying(
+                            paced(client, Math.min(gapNanos, 2 * hastyNanos)),
+                            plan,
+                            hastyNanos * 9 / 10,
+                            hastyNanos);
+                } else if (i > 0 && random.chance(0.1)) {
+                    // This one asks again while its first attempt is under way.
+                    client = retrying(
+                            paced(client, gapNanos),
+                            plan,
+                            Times.rounded(hastyNanos / 2),
+                            hastyNanos * 11 / 10);
+                } else {
+                    client = retrying(paced(client, gapNanos), plan, retryNanos, timeoutNanos);
+                }
+                client = other == null
+                        ? withWorkload(client, plan, reads, oneKey)
+                        : withOperations(client, plan, other, reads);
                 client = routed(client, calm.cluster(), i, subject.stated && random.chance(0.4));
             }
             clients.add(client);
@@ -149,20 +159,43 @@ final class Load {
         return frame.with("clients", TREES.of(clients));
     }
 
-    /** A client that does not ask again stays so. */
-    private static Tree.Mapping paced(
-            Tree.Mapping client,
-            ClientPlan plan,
-            long gapNanos,
-            long retryNanos,
-            long timeoutNanos) {
+    /** The scenario with clients whose operations of this kind overlap. */
+    static Draft contending(Subject subject, OtherOperation kind) {
+        List<Tree> clients = new ArrayList<>();
+        for (int i = 0; i < subject.draft.size("clients"); i++) {
+            Tree.Mapping client = client(subject.draft, i + 1)
+                    .without("rate")
+                    .without("waits")
+                    .with(TREES.entry("think", Times.length(subject.longestTimeoutNanos() / 20)));
+            clients.add(routed(
+                    withOperations(client, subject.calm.clients().get(i), kind, "30%"),
+                    subject.calm.cluster(),
+                    i,
+                    false));
+        }
+        return subject.draft.with("clients", TREES.of(clients));
+    }
+
+    private static Tree.Mapping withOperations(
+            Tree.Mapping client, ClientPlan plan, OtherOperation kind, String reads) {
+        double given = plan.workloadSettings().share("reads");
+        return client.with(TREES.entry(
+                "workload", kind.workload(given == 0 ? "0%" : given == 1 ? "100%" : reads)));
+    }
+
+    private static Tree.Mapping paced(Tree.Mapping client, long gapNanos) {
         double perSecond = (double) SimTime.SECOND / gapNanos;
         return client.without("think")
                 .without("waits")
-                .without("backoff")
                 .with(TREES.entry(
                         "rate",
-                        Digits.text(Math.max(0.01, perSecond), perSecond < 3 ? 2 : 0) + "/s"))
+                        Digits.text(Math.max(0.01, perSecond), perSecond < 3 ? 2 : 0) + "/s"));
+    }
+
+    /** A client that does not ask again stays so, since the protocol may rely on that. */
+    private static Tree.Mapping retrying(
+            Tree.Mapping client, ClientPlan plan, long retryNanos, long timeoutNanos) {
+        return client.without("backoff")
                 .with(TREES.entry(
                         "retry",
                         Quantities.durationText(

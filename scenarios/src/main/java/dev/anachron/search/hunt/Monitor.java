@@ -11,15 +11,19 @@ import dev.anachron.history.Operation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Message;
+import dev.anachron.spi.Request;
 import dev.anachron.spi.Timer;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,10 @@ final class Monitor implements Observer {
     private final @Nullable Coverage coverage;
 
     private final boolean byMessages;
+    private final boolean checksSteps;
+
+    /** By node, the epoch in which it led last. */
+    private final Map<NodeId, Long> led = new HashMap<>();
 
     /** The last moment that the scenario names. */
     private final long plannedNanos;
@@ -45,6 +53,9 @@ final class Monitor implements Observer {
     private Guard.@Nullable Breach breach;
     private boolean threw;
     private long lastHash;
+
+    /** The number of messages that clients sent. */
+    long requests;
 
     Monitor(
             Subject subject,
@@ -55,6 +66,7 @@ final class Monitor implements Observer {
         this.subject = subject;
         this.shards = setup.cluster().shards();
         this.coverage = coverage;
+        this.checksSteps = FailureMode.BENIGN.containsAll(RequiredPromises.failures(setup));
         this.nodes = setup.cluster().nodes();
         this.recovery = new Recovery(setup, demanded, subject.quietNanos());
         this.state = new ClusterState(nodes);
@@ -89,9 +101,40 @@ final class Monitor implements Observer {
         recovery.noted(atNanos, party, fact);
         if (coverage != null) {
             coverage.vocabulary.add(Cue.of(fact));
+            reach(coverage.situations, party, fact);
             if (state.noted(party, fact)) {
                 cover(coverage, atNanos);
             }
+        }
+    }
+
+    private void reach(Set<Situation> reached, NodeId node, Fact fact) {
+        if (fact instanceof Fact.Role role && role.leads()) {
+            Long before = led.put(node, role.epoch());
+            reached.add(Situation.LEADER);
+            if (before != null && before != role.epoch()) {
+                reached.add(Situation.SAME_LEADER_AGAIN);
+            }
+            if (led.size() > shards.all().size()) {
+                reached.add(Situation.OTHER_LEADER);
+            }
+        } else if (fact instanceof Fact.Append) {
+            reached.add(Situation.LOG);
+        } else if (fact instanceof Fact.Truncate) {
+            reached.add(Situation.TRUNCATION);
+        }
+    }
+
+    @Override
+    public boolean needsCheckedSteps() {
+        return checksSteps;
+    }
+
+    @Override
+    public void sent(long atNanos, NodeId sender, Message message) {
+        requests += message instanceof Request ? 1 : 0;
+        if (coverage != null) {
+            coverage.vocabulary.add(message);
         }
     }
 
@@ -114,11 +157,8 @@ final class Monitor implements Observer {
 
     @Override
     public void received(long atNanos, NodeId receiver, Message message) {
-        if (coverage != null) {
-            coverage.vocabulary.add(message);
-            if (byMessages && state.received(receiver, message)) {
-                cover(coverage, atNanos);
-            }
+        if (coverage != null && byMessages && state.received(receiver, message)) {
+            cover(coverage, atNanos);
         }
     }
 
@@ -129,6 +169,7 @@ final class Monitor implements Observer {
         recovery.processChanged(party, change);
         if (coverage != null && change == TraceEvent.ProcessChanged.Change.RESTARTED) {
             coverage.vocabulary.add(Cue.RESTART);
+            coverage.situations.add(Situation.RESTART);
         }
     }
 
@@ -157,9 +198,7 @@ final class Monitor implements Observer {
 
     @Override
     public boolean hasSeenEnough(long nowNanos) {
-        if (coverage != null) {
-            coverage.pulse.lazySet(coverage.pulse.get() + 1);
-        }
+
         if (breach != null || threw) {
             return true;
         }

@@ -18,26 +18,31 @@ import dev.anachron.run.bounded.Promises;
 import dev.anachron.run.bounded.Recording;
 import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.run.bounded.RunResult;
+import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.FailureMode;
 import dev.anachron.trace.Aftermath;
+import dev.anachron.trace.CheckedSteps;
+import dev.anachron.trace.FactContradictions;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.Storm;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs set-ups, and says what went wrong in them. Several threads may use it. */
-record Oracle(Subject subject) {
+/** Runs set-ups, and says what went wrong in them. Several threads may use it. The overseer hears of each event. */
+record Oracle(Subject subject, LongConsumer overseer) {
 
     /** A usual run has a few thousand. */
     private static final RunLimits USUAL = RunLimits.ofEvents(200_000);
 
-    /** For a busy cluster that does not serve, so that its stall is not excused by its events. */
+    /** For a busy cluster, so that neither a stall nor a storm is excused by its events. */
     private static final RunLimits EXTENDED = RunLimits.ofEvents(2_000_000);
 
     private static final Verdict KEPT = Verdict.valid("It was watched during the run.");
@@ -48,6 +53,10 @@ record Oracle(Subject subject) {
     private static final Map<String, Checker> CHECKERS = Checkers.all().stream()
             .collect(Collectors.toMap(
                     Checker::name, one -> one.within(STEPS_AT_MOST), (one, same) -> one));
+
+    Oracle(Subject subject) {
+        this(subject, events -> {});
+    }
 
     /**
      * Runs a set-up until something goes wrong.
@@ -67,12 +76,17 @@ record Oracle(Subject subject) {
                 mustRecover(setup) && !setup.endsWithReads() ? subject.demanded() : List.of(),
                 coverage);
         RunResult result = new BoundedRun(
-                        setup, seed, limits, run -> assessed(run, promises, monitor))
-                .run(Recording.observed(monitor));
-        boolean mayStall = result instanceof RunResult.OutOfBudget
-                && result.assessment() == null
-                && !monitor.recovery.hasServed();
-        return mayStall && limits.equals(USUAL) ? judge(setup, seed, coverage, EXTENDED) : result;
+                        setup, seed, limits, run -> assessed(run, setup, promises, monitor))
+                .run((same, from, limit) ->
+                        Recording.observed(monitor).simulate(same, from, limit.andThen(overseer)));
+        boolean isLong = result instanceof RunResult.OutOfBudget && result.assessment() == null;
+        // A client follows each copy of a redirection, so duplicates can multiply its requests
+        // without end.
+        boolean multiplied = monitor.requests > USUAL.events() / 10
+                && RequiredPromises.failures(setup).contains(FailureMode.DUPLICATION);
+        return isLong && !multiplied && limits.equals(USUAL)
+                ? judge(setup, seed, coverage, EXTENDED)
+                : result;
     }
 
     /** A removed node that does not know it is heard and hears nothing, as over a partial link (Raft dissertation, section
@@ -85,13 +99,20 @@ record Oracle(Subject subject) {
         boolean disordered = setup.cluster().protocol().reliesOnOrder()
                 && RequiredPromises.failures(setup).contains(FailureMode.REORDERING);
         return !disordered
+                && !damagesDisks(setup)
                 && setup.script().isEmpty()
                 && away <= RequiredPromises.spareNodes(setup)
                 && (!removes
                         || (away == 0 && RequiredPromises.liveness(setup).despitePartialLinks()));
     }
 
-    private Assessment assessed(Run run, List<String> promises, Monitor monitor) {
+    private static boolean damagesDisks(Setup setup) {
+        return setup.faults().stream()
+                .anyMatch(planned ->
+                        planned.fault().failureModes().contains(FailureMode.STORAGE_LOSS));
+    }
+
+    private Assessment assessed(Run run, Setup setup, List<String> promises, Monitor monitor) {
         Guard.Breach breach = monitor.breach();
         Aftermath end = run.trace().aftermath();
         if (end.storm() != null) {
@@ -101,7 +122,10 @@ record Oracle(Subject subject) {
         }
         Dossier dossier = new Dossier(run.history(), run.trace());
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        if (subject.scope.judges(NoExceptions.NAME)) {
+        // A node may refuse to work with a damaged disk.
+        if (damagesDisks(setup)
+                ? subject.scope.promises().contains(NoExceptions.NAME)
+                : subject.scope.judges(NoExceptions.NAME)) {
             verdicts.put(NoExceptions.NAME, Checkers.NO_EXCEPTIONS.judge(dossier));
         }
         if (!end.exceptions().isEmpty()) {
@@ -118,7 +142,31 @@ record Oracle(Subject subject) {
         if (monitor.recovery.hasServedAny()) {
             verdicts.put(Scope.LIVENESS, KEPT);
         }
-        return new Assessment(run, verdicts, monitor.recovery.stall(run.simulatedNanos()), null);
+        Symptom stall = monitor.recovery.stall(run.simulatedNanos());
+        if (stall == null) {
+            verdicts.putAll(ofSteps(dossier));
+        }
+        return new Assessment(run, verdicts, stall, null);
+    }
+
+    /** The verdicts on rules, the one that broke first at the start. */
+    private Map<String, Verdict> ofSteps(Dossier run) {
+        CheckedSteps steps = run.trace().aftermath().steps();
+        List<String> open = new ArrayList<>();
+        steps.broken().keySet().forEach(rule -> open.add(rule.text()));
+        if (steps.contradiction() != null
+                || subject.scope.promises().contains(FactContradictions.PROMISE)) {
+            open.add(FactContradictions.PROMISE);
+        }
+        Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        checkers(open).forEach(checker -> verdicts.put(checker.name(), checker.judge(run)));
+        steps.tests().forEach((rule, tests) -> {
+            if (tests > 0 && steps.contradiction() == null) {
+                verdicts.putIfAbsent(rule.text(), KEPT);
+            }
+        });
+        verdicts.keySet().removeIf(name -> !subject.scope.judges(name));
+        return verdicts;
     }
 
     /** The verdicts that the monitor cannot give. Those that follow from linearizability are not searched for. */

@@ -118,7 +118,8 @@ final class Recovery {
                 || type == FaultType.TIMEOUT
                 || type == FaultType.TRANSFER
                 || type == FaultType.MEMBERSHIP
-                || type == FaultType.REMOVAL;
+                || type == FaultType.REMOVAL
+                || !planned.fault().lasts();
         return !instant && planned.forNanos() == SimTime.NEVER && planned.until() == null;
     }
 

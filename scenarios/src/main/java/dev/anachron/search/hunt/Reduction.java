@@ -8,6 +8,7 @@ import dev.anachron.fault.Fault;
 import dev.anachron.load.Draft;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.section.ClusterReader;
+import dev.anachron.load.yaml.Tree;
 import dev.anachron.report.Limits;
 import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
@@ -29,6 +30,9 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
     /** These runs are ten times as long. */
     private static final int STALL_RUNS = 1_000;
 
+    /** Each has several hundred thousand events. */
+    private static final int ROUNDINGS_OF_STORM = 20;
+
     /** Only nodes that are very slow reach it. The result then depends on the machine. */
     private static final long PATIENCE_NANOS = SimTime.seconds(120);
 
@@ -47,7 +51,8 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
                                 .flatMap(limit -> Limits.exceeded(limit).stream())
                                 .findFirst()
                                 .orElse("violated"));
-            case EXCEPTION, STORM -> named.withText("expect." + symptom.promise(), "violated");
+            case RULE, CONTRADICTION, EXCEPTION, STORM ->
+                named.withText("expect." + symptom.promise(), "violated");
             case STALL -> stalling(named, RECOVERY, subject);
             case LAG -> stalling(named, BehindFor.NAME, subject);
             case ABORT -> named;
@@ -71,18 +76,31 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
         Shrink.Test test = (setup, seed) -> isFair(setup, first)
                 && fails(setup, seed)
                 && !(needsFaults && fails(withoutFaults(setup), seed));
-        return runnable(draft.rewritten(Shrink.of(
-                        draft,
-                        first,
-                        test,
-                        new Shrink.Budget(
-                                isOfLiveness() || symptom.kind() == Symptom.Kind.STORM
-                                        ? STALL_RUNS
-                                        : RUNS,
-                                PATIENCE_NANOS,
-                                jobs),
-                        watcher)
-                .yaml()));
+        int runs = isOfLiveness() || symptom.kind() == Symptom.Kind.STORM ? STALL_RUNS : RUNS;
+        Draft small = draft.rewritten(Shrink.of(
+                        draft, first, test, new Shrink.Budget(runs, PATIENCE_NANOS, jobs), watcher)
+                .yaml());
+        return runnable(withWrittenThresholds(Shrink.rounded(
+                small,
+                test,
+                new Shrink.Budget(
+                        symptom.kind() == Symptom.Kind.STORM ? ROUNDINGS_OF_STORM : runs,
+                        PATIENCE_NANOS / 4,
+                        jobs))));
+    }
+
+    /** A threshold that the hunt has changed stays only if the failure needs it. */
+    private Draft withWrittenThresholds(Draft found) {
+        Draft plain = found;
+        for (String name : subject.thresholds.keySet()) {
+            String path = "cluster.settings." + name;
+            Tree written = subject.draft.at(path);
+            Draft other = written == null ? plain.without(path) : plain.with(path, written);
+            if (other.setup().filter(setup -> fails(setup, other.seed())).isPresent()) {
+                plain = other;
+            }
+        }
+        return plain.keys("cluster.settings").isEmpty() ? plain.without("cluster.settings") : plain;
     }
 
     /** The oracle stops at the symptom, so it misses an exception after it, which would end the whole run. */
@@ -119,7 +137,8 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
                 .map(PlannedFault::fault)
                 .toList();
         boolean stall = isOfLiveness();
-        return setup.cluster().settings().equals(first.cluster().settings())
+        return hasFairSize(setup, first)
+                && setup.cluster().settings().equals(first.cluster().settings())
                 && setup.network()
                         .topology()
                         .types()
@@ -131,9 +150,21 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
                                         || forGood.contains(planned.fault())));
     }
 
+    /** The user's sizes stay. So does that of a cluster that is too slow or too stale, since any store of one node is down with it. */
+    private boolean hasFairSize(Setup setup, Setup first) {
+        int nodes = setup.cluster().nodes().size();
+        int before = first.cluster().nodes().size();
+        if (nodes == before || subject.scope.nodes().contains(nodes)) {
+            return true;
+        }
+        return subject.scope.nodes().isEmpty()
+                && !subject.scope.keeps(Scope.Part.NODES)
+                && (symptom.proof() != Symptom.Proof.NUMBER || nodes >= 3);
+    }
+
     Optional<Specimen> told(TraceStores stores) throws InvalidScenarioException {
         return switch (symptom.kind()) {
-            case VIOLATION, EXCEPTION, STORM ->
+            case VIOLATION, RULE, CONTRADICTION, EXCEPTION, STORM ->
                 Optional.of(Specimen.told(draft, symptom.promise(), stores));
             case STALL -> Optional.of(stall(stores));
             case LAG -> Optional.of(withReason(stores));

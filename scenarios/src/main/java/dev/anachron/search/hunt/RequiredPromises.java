@@ -73,6 +73,11 @@ final class RequiredPromises {
         this.commands = commands;
     }
 
+    /** Whether the same is promised if clients send these commands. */
+    boolean alsoCover(List<Command> others, Setup setup) {
+        return new RequiredPromises(scope, named, others).rows(setup).equals(rows(setup));
+    }
+
     /** The rows that apply to the cluster and the clients of a set-up, whatever its faults are. */
     List<Row> rows(Setup setup) {
         Cluster cluster = setup.cluster();

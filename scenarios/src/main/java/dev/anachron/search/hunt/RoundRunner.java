@@ -10,10 +10,16 @@ import dev.anachron.run.bounded.RunResult;
 import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The runs of one round. */
@@ -22,22 +28,39 @@ final class RoundRunner {
     /** Until then most states are new, so that rare ones cannot be told from others. */
     private static final int FRESH_RUNS = 20;
 
+    /** After a broken rule, a round goes on for so many runs to break a promise. */
+    private static final int RUNS_AFTER_RULE = 3_000;
+
     private final Subject subject;
     private final Oracle oracle;
+    private final ExperimentReader reader;
     private final Round round;
     private final RandomStream random;
     private final Coverage coverage;
     private final HuntStatistics statistics = new HuntStatistics();
     private final List<FailedRun> failedRuns = new ArrayList<>();
 
+    /** The runs with broken rules, to go on from. */
+    private final List<WrongStep> wrongSteps = new ArrayList<>();
+
+    /** The first run for each broken rule. It is reported unless a promise breaks. */
+    private final List<FailedRun> brokenRules = new ArrayList<>();
+
+    private record WrongStep(Experiment experiment, long atNanos) {}
+
     /** The experiment that is running, for another thread that gives this one up. */
     private volatile @Nullable Experiment running;
 
+    /** Changes as long as runs go on. */
+    private final AtomicLong pulse = new AtomicLong();
+
     private long askedAt;
+    private @Nullable Configuration configuration;
 
     RoundRunner(Subject subject, Round round) {
         this.subject = subject;
-        this.oracle = new Oracle(subject);
+        this.oracle = new Oracle(subject, events -> pulse.lazySet(pulse.get() + 1));
+        this.reader = new ExperimentReader(subject);
         this.round = round;
         this.random = RandomStream.root(round.seed()).child("round " + round.index());
         this.coverage = new Coverage(new Vocabulary(subject.calibration.vocabulary));
@@ -50,27 +73,52 @@ final class RoundRunner {
      * @param seen hears of each failed run at once
      */
     Round.Result run(BooleanSupplier goesOn, Consumer<FailedRun> seen) {
-        while (statistics.runs() < round.runs()
-                && (failedRuns.isEmpty() || subject.scope.all())
-                && goesOn.getAsBoolean()) {
+        boolean all = subject.scope.all();
+        long runs = round.runs();
+        while (statistics.runs() < runs && (failedRuns.isEmpty() || all) && goesOn.getAsBoolean()) {
             FailedRun failedRun = run(next());
-            if (failedRun != null) {
+            if (failedRun == null) {
+                continue;
+            }
+            if (failedRun.symptom().kind() != Symptom.Kind.RULE
+                    || !subject.scope.promises().isEmpty()) {
                 failedRuns.add(failedRun);
                 seen.accept(failedRun);
+            } else if (all || brokenRules.isEmpty()) {
+                brokenRules.add(failedRun);
+                seen.accept(failedRun);
+                runs = all ? runs : statistics.runs() + RUNS_AFTER_RULE;
             }
         }
-        statistics.reached(coverage.states());
+        for (FailedRun rule : brokenRules) {
+            if (failedRuns.stream().noneMatch(other -> !all || other.sharesCauseWith(rule))) {
+                failedRuns.add(rule);
+            }
+        }
+        statistics.reached(coverage);
         return new Round.Result(statistics, failedRuns);
     }
 
     private Experiment next() {
+        if (!wrongSteps.isEmpty() && random.chance(0.35)) {
+            // An early step is reached again sooner.
+            WrongStep step = Collections.min(
+                    List.of(
+                            random.pick(wrongSteps),
+                            random.pick(wrongSteps),
+                            random.pick(wrongSteps)),
+                    Comparator.comparingLong(WrongStep::atNanos));
+            return new FaultSampler(step.experiment().configuration(), coverage.vocabulary, random)
+                    .continued(step.experiment(), step.atNanos());
+        }
         Coverage.Visit rare = statistics.runs() >= FRESH_RUNS && random.chance(0.5)
                 ? coverage.rare(random)
                 : null;
         if (rare == null) {
-            return new FaultSampler(
-                            Configuration.draw(subject, random), coverage.vocabulary, random)
-                    .fresh();
+            if (configuration == null || statistics.runs() < FRESH_RUNS || random.chance(0.4)) {
+                configuration = Configuration.draw(subject, random);
+            }
+            return new FaultSampler(configuration, coverage.vocabulary, random).fresh();
         }
         FaultSampler sampler =
                 new FaultSampler(rare.experiment.configuration(), coverage.vocabulary, random);
@@ -82,32 +130,56 @@ final class RoundRunner {
     /** Runs an experiment; returns its run if it has a new symptom. */
     private @Nullable FailedRun run(Experiment experiment) {
         running = experiment;
-        Draft draft = experiment.draft(subject);
-        Setup setup = draft.setup().orElse(null);
+        Setup setup = reader.setup(experiment).orElse(null);
         if (setup == null) {
             statistics.addInvalid();
             return null;
         }
         coverage.begin(experiment);
         RunResult outcome = oracle.judge(setup, experiment.seed(), coverage);
-        statistics.add(experiment, outcome);
-        Symptom symptom = outcome.symptom();
-        if (symptom == null) {
-            return null;
-        }
+        statistics.add(experiment, setup, outcome);
         Assessment ended = outcome.assessment();
         Run run = ended == null ? null : ended.run();
-        long endNanos = run == null ? setup.durationNanos() : run.simulatedNanos();
-        Draft cut = cut(draft, setup, endNanos);
+        Map<String, Long> rules = new LinkedHashMap<>();
+        if (run != null) {
+            run.trace()
+                    .aftermath()
+                    .steps()
+                    .broken()
+                    .forEach((rule, step) -> rules.put(rule.text(), step.atNanos()));
+        }
+        for (long atNanos : rules.values()) {
+            if (wrongSteps.stream().noneMatch(known -> known.atNanos() == atNanos)) {
+                wrongSteps.add(new WrongStep(experiment, atNanos));
+            }
+        }
+        Symptom symptom = outcome.symptom();
+        if (symptom == null
+                || brokenRules.stream().anyMatch(known -> known.symptom().isLike(symptom))) {
+            return null;
+        }
+        long endNanos = rules.getOrDefault(
+                symptom.subject(), run == null ? setup.durationNanos() : run.simulatedNanos());
+        Draft cut = cut(experiment.draft(subject), setup, endNanos);
         FailedRun bare = new FailedRun(0, symptom, "", List.of(), Set.of()).reducedTo(cut);
         if (failedRuns.stream().anyMatch(bare::repeats)) {
             return null;
         }
         List<String> broken = subject.scope.all() && run != null
-                ? oracle.broken(setup.lasting(endNanos + subject.quietNanos()), experiment.seed())
+                ? Stream.concat(
+                                rules.keySet().stream(),
+                                oracle
+                                        .broken(
+                                                setup.lasting(endNanos + subject.quietNanos()),
+                                                experiment.seed())
+                                        .stream())
+                        .toList()
                 : List.of();
         return new FailedRun(
-                round.first() + statistics.runs(),
+                // Runs beyond the round continue the one that broke a rule, and have its number.
+                statistics.runs() > round.runs()
+                        ? brokenRules.get(0).run()
+                        : round.first() + statistics.runs(),
                 symptom,
                 Reduction.expecting(cut, symptom, subject).yaml(),
                 broken,
@@ -134,7 +206,7 @@ final class RoundRunner {
     /** Whether virtual time has gone on since this was last asked. */
     boolean progresses() {
         long before = askedAt;
-        askedAt = coverage.pulse.get();
+        askedAt = pulse.get();
         return askedAt != before;
     }
 

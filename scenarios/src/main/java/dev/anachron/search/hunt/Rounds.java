@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Runs the rounds of a hunt, on whichever machine. */
 final class Rounds implements Tasks<Round, Round.Result> {
-    private static final int PATIENCE_SECONDS = 15;
 
     private final Draft written;
     private final Subject subject;
@@ -65,7 +64,7 @@ final class Rounds implements Tasks<Round, Round.Result> {
         RoundRunner runner = running.get(round.index());
         return runner == null
                 ? new Round.Result(new HuntStatistics(), List.of())
-                : runner.hung("virtual time has stood still for " + PATIENCE_SECONDS
+                : runner.hung("virtual time has stood still for " + Watchdog.PATIENCE_SECONDS
                         + " s of real time; does a handler loop for ever?");
     }
 
@@ -77,7 +76,7 @@ final class Rounds implements Tasks<Round, Round.Result> {
 
     @Override
     public long patienceNanos() {
-        return SimTime.seconds(PATIENCE_SECONDS);
+        return SimTime.seconds(Watchdog.PATIENCE_SECONDS);
     }
 
     @Override

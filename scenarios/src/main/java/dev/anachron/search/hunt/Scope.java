@@ -37,7 +37,12 @@ public record Scope(
     public enum Part {
         NODES,
         LATENCY,
-        LOAD
+        /** All about clients, also their operations and retries. */
+        LOAD,
+        OPERATIONS,
+        RETRIES,
+        /** The settings that the protocol marks as free. */
+        THRESHOLDS
     }
 
     public Scope {

@@ -87,6 +87,12 @@ final class Subject {
     /** The values of the settings that may change. */
     final Map<String, List<String>> varied;
 
+    /** Other values of the settings that the protocol marks as free. */
+    final SortedMap<String, List<String>> thresholds;
+
+    final List<String> unusableValues = new ArrayList<>();
+    final List<OtherOperation> operations;
+
     final List<RandomFaultKind> kinds;
 
     /** Whether the protocol itself states all promises that are judged. Otherwise they may rely on more of the scenario. */
@@ -125,6 +131,8 @@ final class Subject {
         this.sizes = sizes();
         this.varied = varied();
         this.kinds = scope.faults().isEmpty() ? kinds() : scope.faults();
+        this.thresholds = thresholds();
+        this.operations = OtherOperation.offered(this); // last, since it runs experiments
     }
 
     private static List<Expectation> expectations(Draft written) {
@@ -163,7 +171,7 @@ final class Subject {
             }
         }
         return Stream.concat(scope.promises().stream(), expected.stream().map(Expectation::subject))
-                .filter(known::contains)
+                .filter(name -> known.contains(name) && !Checkers.isOfSteps(name))
                 .distinct()
                 .toList();
     }
@@ -200,6 +208,10 @@ final class Subject {
                                         "wait",
                                         Quantities.durationText(
                                                 setup.finalReads().waitNanos()))));
+    }
+
+    boolean hasFinalReads() {
+        return withFinalReads != null;
     }
 
     long longestTimeoutNanos() {
@@ -307,6 +319,29 @@ final class Subject {
         return values;
     }
 
+    /** Bounds on numbers are meant for the thresholds as they are written. */
+    private SortedMap<String, List<String>> thresholds() {
+        SortedMap<String, List<String>> free = new TreeMap<>();
+        if (scope.keeps(Scope.Part.THRESHOLDS) || !limits.isEmpty()) {
+            return free;
+        }
+        for (Setting setting : calm.cluster().protocol().settings()) {
+            List<String> values = setting.freeValues().stream()
+                    .filter(value -> draft.withText("cluster.settings." + setting.name(), value)
+                            .setup()
+                            .filter(this::promisesAsMuch)
+                            .isPresent())
+                    .toList();
+            setting.freeValues().stream()
+                    .filter(value -> !values.contains(value))
+                    .forEach(value -> unusableValues.add(setting.name() + "=" + value));
+            if (!values.isEmpty() && !varied.containsKey(setting.name())) {
+                free.put(setting.name(), values);
+            }
+        }
+        return free;
+    }
+
     /** Instructions of an operator are used only if a node heeds them in a calm run. */
     private List<RandomFaultKind> kinds() {
         long atNanos = 4 * longestTimeoutNanos();
@@ -318,24 +353,23 @@ final class Subject {
                     atNanos, SimTime.NEVER, new Membership(List.of(), List.of(node.name()))));
         }
         Set<FaultType> heeded = EnumSet.noneOf(FaultType.class);
+        Setup instructed = new Setup(
+                atNanos, calm.cluster(), calm.network(), List.of(), List.of(), instructions);
         try {
-            Simulation.of(
-                            new Setup(
-                                    atNanos,
-                                    calm.cluster(),
-                                    calm.network(),
-                                    List.of(),
-                                    List.of(),
-                                    instructions),
-                            1)
-                    .withoutTrace()
-                    .run()
-                    .faults()
+            Watchdog.over(overseer -> calibration.ended()
+                            ? Simulation.of(instructed, 1)
+                                    .withoutTrace()
+                                    .overseenBy(overseer)
+                                    .run()
+                                    .faults()
+                            : List.<FaultReport>of())
                     .stream()
+                    .flatMap(List::stream)
                     .filter(FaultReport::hadEffect)
                     .forEach(fault -> heeded.add(fault.type()));
         } catch (SimulationException e) {
-            // The hunt will report it, with the smallest scenario.
+            // The hunt must be able to repeat it.
+            heeded.addAll(List.of(FaultType.TRANSFER, FaultType.REMOVAL));
         }
         return RandomFaultKind.OF_HUNT.stream()
                 .filter(kind ->

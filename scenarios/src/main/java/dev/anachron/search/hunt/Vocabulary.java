@@ -24,6 +24,9 @@ final class Vocabulary {
     private final List<Cue> cues = new ArrayList<>();
     private final List<String> types = new ArrayList<>();
 
+    /** Most messages are like the one before. */
+    private String lastType = "";
+
     Vocabulary(Protocol protocol) {
         List<String> ofNodes = MessageTypes.ofNodes(protocol);
         this.declared = ofNodes.isEmpty()
@@ -49,6 +52,10 @@ final class Vocabulary {
 
     void add(Message message) {
         String type = message.type();
+        if (type.equals(lastType)) {
+            return;
+        }
+        lastType = type;
         if (seenTypes.add(type)
                 && !(message instanceof Administer)
                 && (declared.isEmpty() || declared.contains(type))) {

@@ -242,7 +242,7 @@ record Candidate(Draft frame, List<ScriptStep> steps, SortedSet<Place> through) 
             String lasting = "faults." + i + ".for";
             if (fault.when() == null && !frame.text(lasting).isEmpty()) {
                 long end = to.applyAsLong(fault.atNanos() + fault.forNanos());
-                moved = moved.with(lasting, Quantities.durationText(end - at));
+                moved = moved.with(lasting, Quantities.durationText(Math.max(0, end - at)));
             }
         }
         return new Candidate(

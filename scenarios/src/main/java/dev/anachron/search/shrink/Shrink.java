@@ -94,6 +94,15 @@ public final class Shrink {
         return new Shrunk(trying.smallest().yaml(), trying.runs(), !trying.over());
     }
 
+    /** The scenario with times that are as round as its failure allows. */
+    public static Draft rounded(Draft draft, Test test, Budget budget) {
+        Candidate first = new Candidate(
+                draft.without("script"), draft.setup().orElseThrow().script());
+        Trying trying = new Trying(first, test, budget, (runs, smallest) -> {});
+        new Rounding(trying).run();
+        return draft.rewritten(trying.smallest().yaml());
+    }
+
     private static Draft first(Loaded loaded, Scenario.Variant variant, String promise) {
         String yaml = Objects.requireNonNull(loaded.drawnYamls().get(variant.name()));
         Draft frame = Draft.of(yaml);

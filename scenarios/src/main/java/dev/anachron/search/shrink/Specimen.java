@@ -13,6 +13,7 @@ import dev.anachron.run.Progress;
 import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
 import dev.anachron.run.blame.Blaming;
+import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.store.TraceStores;
 
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ public record Specimen(Loaded loaded, Judged judged) {
         Specimen plain = of(draft, stores);
         Finding finding = plain.finding(promise);
         Specimen told = of(draft.withStory(Shrink.story(plain.judged, finding)), stores);
-        return new Specimen(told.loaded, Blaming.of(told.judged, finding));
+        return new Specimen(told.loaded, Blaming.of(StoryCauses.of(told.judged), finding));
     }
 
     public Finding finding(String checker) {

@@ -5,6 +5,7 @@ import dev.anachron.scenario.Setup.PlannedFault;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Reduces faults that wait for events. They find their moments with other seeds, too, so a fault that only changed the course
@@ -16,7 +17,7 @@ record TriggeredFaults(Trying trying) {
     private static final int RUNS = 240;
 
     private static final List<String> DETAILS =
-            List.of("until", "when.after", "when.nth", "at", "when");
+            List.of("until", "until.after", "until.nth", "when.after", "when.nth", "at", "when");
 
     void reduce() {
         if (trying.smallest().setup().orElseThrow().faults().stream()
@@ -29,6 +30,17 @@ record TriggeredFaults(Trying trying) {
         for (int i = 1; i <= trying.smallest().frame().size("faults"); i++) {
             simplify("faults." + i);
         }
+        trying.first(withoutClients());
+    }
+
+    /** Clients, too, may only have changed the course of chance. Once they have a script, its steps are removed instead. */
+    private List<Candidate> withoutClients() {
+        Candidate whole = trying.smallest();
+        int seeds = whole.steps().isEmpty() && whole.frame().size("clients") > 0 ? RUNS : 0;
+        return IntStream.rangeClosed(1, seeds)
+                .mapToObj(seed -> whole.with(
+                        frame -> frame.without("clients").withText("seed", Integer.toString(seed))))
+                .toList();
     }
 
     private List<Candidate> withOneLess() {

@@ -7,6 +7,8 @@ import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.load.Draft;
 import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.scenario.Setup;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -29,13 +31,14 @@ class GeneratedHuntsTest {
         Subject subject = new Subject(draft, Scope.OPEN);
         RandomStream random = RandomStream.root(number);
         for (int i = 0; i < 5; i++) {
-            Draft experiment = new FaultSampler(
+            Experiment experiment = new FaultSampler(
                             Configuration.draw(subject, random),
                             subject.calibration.vocabulary,
                             random)
-                    .fresh()
-                    .draft(subject);
-            assertThat(experiment.content(1).setup()).isNotNull();
+                    .fresh();
+            Setup whole =
+                    Objects.requireNonNull(experiment.draft(subject).content(1).setup());
+            assertThat(new ExperimentReader(subject).setup(experiment)).contains(whole);
         }
         for (FailedRun found : new RoundRunner(subject, Round.of(1, 0, 3, Long.MAX_VALUE))
                 .run(() -> true, seen -> {})

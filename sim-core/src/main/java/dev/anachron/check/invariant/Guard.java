@@ -1,9 +1,12 @@
 package dev.anachron.check.invariant;
 
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.invariant.Invariant.Watch;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.BrokenRule;
 import dev.anachron.trace.ByFact;
+import dev.anachron.trace.FactContradictions;
 import dev.anachron.trace.LogState;
 import dev.anachron.trace.LogStates;
 import dev.anachron.trace.TraceEvent.Insight;
@@ -35,6 +38,8 @@ public final class Guard {
     private final transient ByFact<Property[]> watching = new ByFact<>();
 
     private final transient Function<Fact, Property[]> findWatchers = this::watchers;
+
+    private final transient FactContradictions contradictions = new FactContradictions();
 
     /** A guard of all properties. */
     public Guard() {
@@ -68,16 +73,35 @@ public final class Guard {
         Breach first = null;
         if (event instanceof Noted noted) {
             LogState before = states.of(noted.node());
+            contradictions.see(noted, before);
             for (Property property : watching.of(noted.fact(), findWatchers)) {
-                if (property.broken == null
-                        && property.isBrokenBy(noted, before)
-                        && first == null) {
-                    first = new Breach(property.invariant.name(), property.verdict());
+                if (property.broken == null && property.isBrokenBy(noted, before)) {
+                    Breach breach = breach(property);
+                    first = first == null ? breach : first;
                 }
             }
         }
         states.take(event);
         return first;
+    }
+
+    /** A property is undecided if it only seems broken in a log whose facts contradict each other. */
+    private Breach breach(Property property) {
+        Verdict verdict = property.verdict();
+        BrokenRule contradiction = contradictions.of(verdict.evidence().stream()
+                .flatMap(piece -> piece.parties().stream())
+                .toList());
+        // A gap is both at once, so its verdict stays.
+        boolean isSameFact = contradiction != null
+                && verdict.evidence().stream()
+                        .map(Evidence::noted)
+                        .toList()
+                        .equals(contradiction.facts());
+        if (contradiction == null || !(isSameFact || property.invariant.readsLogs())) {
+            return new Breach(property.invariant.name(), verdict);
+        }
+        property.broken = isSameFact ? verdict : ConsistentFacts.undecided(contradiction);
+        return new Breach(FactContradictions.PROMISE, StepRuleChecker.verdict(contradiction));
     }
 
     private Property[] watchers(Fact fact) {

@@ -31,6 +31,11 @@ abstract class Invariant extends AbstractChecker {
         Verdict see(Noted noted, LogState replica);
     }
 
+    /** Whether it relies on logs as facts describe them. */
+    boolean readsLogs() {
+        return false;
+    }
+
     /** A new watch for a run. */
     abstract Watch watch();
 

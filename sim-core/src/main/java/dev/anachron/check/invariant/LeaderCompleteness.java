@@ -60,6 +60,11 @@ public final class LeaderCompleteness extends Invariant {
     }
 
     @Override
+    boolean readsLogs() {
+        return true;
+    }
+
+    @Override
     String nothingToSee() {
         return "no node noted a commitment";
     }

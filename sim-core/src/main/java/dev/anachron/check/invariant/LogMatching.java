@@ -32,6 +32,11 @@ public final class LogMatching extends Invariant {
     }
 
     @Override
+    boolean readsLogs() {
+        return true;
+    }
+
+    @Override
     String nothingToSee() {
         return "no node noted an entry of its log";
     }

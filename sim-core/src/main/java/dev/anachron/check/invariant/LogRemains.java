@@ -40,6 +40,9 @@ final class LogRemains implements Remains {
     /** Whether decisions are final: no entry is replaced by one of a later epoch. */
     private boolean decides;
 
+    private boolean applies;
+    private boolean compacts;
+
     private final @Nullable LogCopy leading;
 
     private final Trace trace;
@@ -70,6 +73,9 @@ final class LogRemains implements Remains {
             if (noted.fact() instanceof Fact.Apply apply) {
                 remember(noted, apply.entry(), executed);
             }
+            applies |= noted.fact() instanceof Fact.Apply;
+            compacts |= noted.fact() instanceof Fact.Snapshot snapshot
+                    && snapshot.last().position() > 0;
             decides |= noted.fact() instanceof Fact.Chosen;
         } else if (event instanceof ProcessChanged changed) {
             copy(changed.node()).take(changed.change());
@@ -85,7 +91,8 @@ final class LogRemains implements Remains {
 
     @Override
     public boolean isUnknown() {
-        return copies.values().stream().allMatch(LogCopy::isSilent);
+        // Only what was applied tells what a snapshot holds.
+        return (compacts && !applies) || copies.values().stream().allMatch(LogCopy::isSilent);
     }
 
     @Override

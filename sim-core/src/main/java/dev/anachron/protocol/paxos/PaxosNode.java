@@ -16,6 +16,7 @@ import dev.anachron.protocol.paxos.PaxosTimer.Tick;
 import dev.anachron.protocol.paxos.PaxosTimer.Timeout;
 import dev.anachron.protocol.paxos.PaxosTimer.TryAgain;
 import dev.anachron.protocol.paxos.Role.Idle;
+import dev.anachron.spi.ConsensusState;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
@@ -194,5 +195,10 @@ final class PaxosNode implements Node {
     @Override
     public NodeState state() {
         return new StateReport(proposer, acceptor, learner).state();
+    }
+
+    @Override
+    public ConsensusState consensus() {
+        return new StateReport(proposer, acceptor, learner);
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.protocol.paxos;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
@@ -11,6 +12,7 @@ import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
+import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
 
 import java.util.List;
@@ -61,6 +63,16 @@ public final class PaxosProtocol implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
+    }
+
+    @Override
+    public StepRules stepRules(Deployment deployment) {
+        return StepRules.PAXOS;
+    }
+
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        return Liveness.majority(deployment).catchingUp();
     }
 
     @Override

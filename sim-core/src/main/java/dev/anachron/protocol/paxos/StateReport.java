@@ -1,14 +1,17 @@
 package dev.anachron.protocol.paxos;
 
+import dev.anachron.base.Described;
 import dev.anachron.protocol.paxos.Role.Idle;
 import dev.anachron.protocol.paxos.Role.Preparing;
+import dev.anachron.spi.ConsensusState;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.NodeState.Fields;
 
 import java.util.List;
 
 /** Describes a node for fault targets and reports. */
-record StateReport(Proposer proposer, Acceptor acceptor, Learner learner) {
+record StateReport(Proposer proposer, Acceptor acceptor, Learner learner)
+        implements ConsensusState {
     NodeState state() {
         Role role = proposer.role();
         Fields fields = new Fields().epoch("ballot", proposer.ballot());
@@ -32,5 +35,15 @@ record StateReport(Proposer proposer, Acceptor acceptor, Learner learner) {
                 fields.list(),
                 List.of(),
                 proposer.kind());
+    }
+
+    @Override
+    public long promised() {
+        return acceptor.promised();
+    }
+
+    @Override
+    public Described stateMachine() {
+        return learner.state();
     }
 }

@@ -23,6 +23,7 @@ import dev.anachron.protocol.raft.RaftTimer.TimeIsPast;
 import dev.anachron.protocol.raft.RaftTimer.WriteBehind;
 import dev.anachron.spi.Administer;
 import dev.anachron.spi.Administer.TransferLeadership;
+import dev.anachron.spi.ConsensusState;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
@@ -218,5 +219,10 @@ final class RaftNode implements Node {
     @Override
     public NodeState state() {
         return new StateReport(server).state(copyReads.waiting(), quorumReads.asking());
+    }
+
+    @Override
+    public ConsensusState consensus() {
+        return new StateReport(server);
     }
 }

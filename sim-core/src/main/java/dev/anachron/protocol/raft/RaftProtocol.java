@@ -15,6 +15,8 @@ import dev.anachron.spi.Service;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
+import dev.anachron.spi.StepRule;
+import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +58,10 @@ public final class RaftProtocol implements Protocol {
                                     + " learn of it with the next entry or heartbeat.")
                     .needing(Requirement.SEVERAL_NODES),
             Setting.number(
-                    "snapshot-every",
-                    "0",
-                    "The number of entries after which a server takes a snapshot and discards them; 0 for never."),
+                            "snapshot-every",
+                            "0",
+                            "The number of entries after which a server takes a snapshot and discards them; 0 for never.")
+                    .free("2", "4", "8"),
             Setting.nodes(
                     "members",
                     "0",
@@ -103,6 +106,7 @@ public final class RaftProtocol implements Protocol {
                             "entries-per-message",
                             "64",
                             "The largest number of entries in one AppendEntries.")
+                    .free("1", "2")
                     .needing(Requirement.SEVERAL_NODES),
             Setting.flag(
                             "pipelining",
@@ -217,6 +221,20 @@ public final class RaftProtocol implements Protocol {
         return Promises.KEPT;
     }
 
+    @Override
+    public StepRules stepRules(Deployment deployment) {
+        RaftSettings settings = RaftSettings.of(deployment.settings());
+        boolean unsafeLease = settings.checkLeaseOnArrival()
+                || (deployment.settings().has("lease")
+                        && deployment.settings().duration("lease") > 0);
+        if (settings.reads() == ReadMode.LOCAL || settings.leaseholder() > 0 || unsafeLease) {
+            return StepRules.RAFT.without(StepRule.READS_SEE_COMMITS);
+        }
+        return settings.reads() == ReadMode.READ_INDEX
+                ? StepRules.RAFT.with(StepRule.READS_CONFIRMED_BY_QUORUM)
+                : StepRules.RAFT;
+    }
+
     /** Partial links need both pre-vote and check-quorum (Howard and Abraham, "Raft does not guarantee liveness in the
      * face of network faults", 2020). */
     @Override
@@ -230,7 +248,7 @@ public final class RaftProtocol implements Protocol {
                 > 0) {
             return Liveness.ALL_NODES;
         }
-        Liveness majority = Liveness.majority(deployment);
+        Liveness majority = Liveness.majority(deployment).catchingUp();
         return settings.preVote() && settings.checkQuorum() && settings.preferred() == 0
                 ? majority.withPartialLinks()
                 : majority;

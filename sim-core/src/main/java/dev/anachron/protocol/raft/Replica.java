@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The replicated state machine of one server: the store and the clients' sessions, by which a retried command takes
  * effect once (section 8).
  */
-final class Replica {
+final class Replica implements Described {
     /** The last command of a client and its result. Sessions never expire here. */
     static final class Session {
         private long serial;
@@ -58,12 +58,8 @@ final class Replica {
     record State(Store store, Map<NodeId, Session> sessions, long fingerprint)
             implements Described {
         static State of(Store store, Map<NodeId, Session> sessions) {
-            return new State(store, sessions, Fingerprint.of(to -> {
-                to.value(store);
-                sessions.forEach((client, session) -> to.operation(client, session.serial)
-                        .value(session.value)
-                        .value(session.version));
-            }));
+            return new State(
+                    store, sessions, Fingerprint.of(to -> Replica.describe(store, sessions, to)));
         }
 
         @Override
@@ -130,5 +126,16 @@ final class Replica {
         Map<NodeId, Session> copy = new LinkedHashMap<>();
         sessions.forEach((client, session) -> copy.put(client, session.copy()));
         return copy;
+    }
+
+    @Override
+    public void describe(Description to) {
+        describe(store, sessions, to);
+    }
+
+    private static void describe(Store store, Map<NodeId, Session> sessions, Description to) {
+        to.value(store);
+        sessions.forEach((client, session) ->
+                to.operation(client, session.serial).value(session.value).value(session.version));
     }
 }

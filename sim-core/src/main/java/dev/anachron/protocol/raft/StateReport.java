@@ -1,8 +1,11 @@
 package dev.anachron.protocol.raft;
 
+import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
 import dev.anachron.protocol.raft.Role.Candidate;
 import dev.anachron.protocol.raft.Role.Follower;
 import dev.anachron.protocol.raft.Role.PreCandidate;
+import dev.anachron.spi.ConsensusState;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.NodeState.Fields;
 import dev.anachron.spi.NodeState.Lease;
@@ -11,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The state of a server for reports, in the words of Figure 2. */
-final class StateReport {
+final class StateReport implements ConsensusState {
     private final Server server;
 
     StateReport(Server server) {
@@ -90,5 +93,22 @@ final class StateReport {
             leases.add(new Lease("votes for nobody", server.loyalUntilNanos(), false, true));
         }
         return leases;
+    }
+
+    @Override
+    public List<List<NodeId>> voters() {
+        return server.configuration().groups();
+    }
+
+    @Override
+    public long matchIndex(NodeId follower) {
+        Leader.Progress progress =
+                server.role() instanceof Leader leader ? leader.find(follower) : null;
+        return progress == null ? UNKNOWN : progress.matchIndex();
+    }
+
+    @Override
+    public Described stateMachine() {
+        return server.replica;
     }
 }

@@ -1,14 +1,17 @@
 package dev.anachron.protocol.zab;
 
+import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
 import dev.anachron.protocol.zab.Role.Following;
 import dev.anachron.protocol.zab.Role.Looking;
+import dev.anachron.spi.ConsensusState;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.NodeState.Fields;
 
 import java.util.List;
 
 /** The state of a node for reports, in the words of section IV. */
-final class StateReport {
+final class StateReport implements ConsensusState {
     private final Peer peer;
 
     StateReport(Peer peer) {
@@ -42,5 +45,22 @@ final class StateReport {
         } else if (role instanceof Leading leading) {
             fields.put("phase", leading.phase.text());
         }
+    }
+
+    @Override
+    public long promised() {
+        return peer.acceptedEpoch();
+    }
+
+    @Override
+    public long matchIndex(NodeId node) {
+        Leading.Follower follower =
+                peer.role() instanceof Leading leading ? leading.followers.get(node) : null;
+        return follower == null ? UNKNOWN : follower.acknowledged;
+    }
+
+    @Override
+    public Described stateMachine() {
+        return peer.state();
     }
 }

@@ -20,6 +20,7 @@ import dev.anachron.protocol.zab.ZabTimer.Heartbeat;
 import dev.anachron.protocol.zab.ZabTimer.Reconnect;
 import dev.anachron.protocol.zab.ZabTimer.WriteBehind;
 import dev.anachron.spi.ConnectionClosed;
+import dev.anachron.spi.ConsensusState;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
@@ -120,5 +121,10 @@ final class ZabNode implements Node {
     @Override
     public NodeState state() {
         return new StateReport(peer).state();
+    }
+
+    @Override
+    public ConsensusState consensus() {
+        return new StateReport(peer);
     }
 }

@@ -5,6 +5,7 @@ import dev.anachron.spi.ConnectionClosed;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.KeptPromises;
+import dev.anachron.spi.Liveness;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Node;
 import dev.anachron.spi.NodeContext;
@@ -15,6 +16,7 @@ import dev.anachron.spi.SessionMessage;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.spi.Spelling;
+import dev.anachron.spi.StepRules;
 import dev.anachron.spi.Timer;
 
 import java.util.List;
@@ -41,10 +43,11 @@ public final class ZabProtocol implements Protocol {
                     "20ms",
                     "How long a node that looks for a leader waits for a better vote, unless all have voted."),
             Setting.number(
-                    "epoch-size",
-                    "",
-                    "The number of transactions in one epoch, after which a new epoch begins; unlimited if it is not"
-                            + " given (ZooKeeper: 2^32)."),
+                            "epoch-size",
+                            "",
+                            "The number of transactions in one epoch, after which a new epoch begins; unlimited if it is not"
+                                    + " given (ZooKeeper: 2^32).")
+                    .free("20"),
             Setting.duration(
                             SESSION_TIMEOUT,
                             "",
@@ -78,6 +81,16 @@ public final class ZabProtocol implements Protocol {
     @Override
     public List<KeptPromises> promises() {
         return Promises.KEPT;
+    }
+
+    @Override
+    public StepRules stepRules(Deployment deployment) {
+        return StepRules.LOG;
+    }
+
+    @Override
+    public Liveness liveness(Deployment deployment) {
+        return Liveness.majority(deployment).catchingUp();
     }
 
     @Override

@@ -15,7 +15,9 @@ class GuardTest {
     @ParameterizedTest(name = "{2}")
     @CsvSource(delimiter = '|', textBlock = """
         1 n1 leader 1; 2 n2 leader 2                       | 1 n1 leader 1; 2 n2 leader 1                       | election-safety: n2 became leader in term 1 at 0.002 s, but n1 had become leader in that term at 0.001 s.
-        1 n1 append 1@1 a; 2 n1 crashed; 3 n1 recover 1; 4 n1 append 2@1 b | 1 n1 append 1@1 a; 2 n1 crashed; 3 n1 recover 0; 4 n1 append 2@1 b | log-matching: n1 appended 2@1 at 0.004 s although its log ended at 0.
+        1 n1 append 1@1 a; 2 n1 crashed; 3 n1 recover 1; 4 n1 append 2@1 b | 1 n1 append 1@1 a; 2 n1 crashed; 3 n1 recover 0; 4 n1 append 2@1 b | consistent-facts: n1 noted Append(2@1) at 0.004 s, but by its earlier facts its log had no entry 1.
+        1 n1 append 1@1 a | 0 n1 leader 1; 1 n2 append 0@1 a | consistent-facts: n2 noted Append(0@1) at 0.001 s, but by its earlier facts the next position was 1.
+        1 n1 append 1@1 a; 2 n1 crashed; 3 n1 recover 1; 4 n1 leader 2 | 0 n1 leader 1; 1 n1 append 1@1 a; 2 n1 commit 1; 3 n1 crashed; 4 n1 leader 2 | consistent-facts: n1 noted a role in its old term at 0.004 s, but by its earlier facts it had restarted with nothing, since it noted no Recover.
         1 n1 leader 1; 2 n1 append 1@1 a; 3 n1 append 2@1 b | 1 n1 leader 1; 2 n1 append 1@1 a; 3 n1 append 1@1 b | leader-append-only: n1, leader of term 1, put 1@1 into its log, which ended at 1 at 0.003 s.
         """)
     void namesTheFirstPropertyThatAnEventBreaks(String kept, String broken, String breach) {

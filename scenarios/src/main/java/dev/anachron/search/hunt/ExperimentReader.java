@@ -1,0 +1,64 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.nemesis.RandomFault;
+import dev.anachron.load.variant.VariantContent;
+import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.Setup.PlannedFault;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the set-ups of experiments. Most share their configuration and many faults with earlier ones, and these are read only once. */
+final class ExperimentReader {
+    /** Later than any fault. */
+    private static final String LONG_ENOUGH = "1000h";
+
+    private final Subject subject;
+    private final IdentityHashMap<Configuration, VariantContent> contents = new IdentityHashMap<>();
+    private final IdentityHashMap<RandomFault, PlannedFault> faults = new IdentityHashMap<>();
+
+    ExperimentReader(Subject subject) {
+        this.subject = subject;
+    }
+
+    /** The set-up of the experiment's {@link Experiment#draft draft}; empty if that is invalid. */
+    Optional<Setup> setup(Experiment experiment) {
+        Configuration configuration = experiment.configuration();
+        VariantContent content = configuration.finalReads() || subject.hasFinalReads()
+                ? null
+                : contents.computeIfAbsent(configuration, ExperimentReader::content);
+        if (content == null) {
+            return experiment.draft(subject).setup();
+        }
+        List<RandomFault> unread = experiment.faults().stream()
+                .filter(fault -> !faults.containsKey(fault))
+                .toList();
+        List<PlannedFault> read = content.reader()
+                .otherFaults(FaultSampler.TREES.of(
+                        unread.stream().map(RandomFault::tree).toList()))
+                .orElse(null);
+        if (read == null) {
+            return Optional.empty();
+        }
+        for (int i = 0; i < read.size(); i++) {
+            faults.put(unread.get(i), read.get(i));
+        }
+        return Optional.ofNullable(content.setup())
+                .map(calm -> calm.lasting(experiment.durationNanos(subject))
+                        .with(experiment.faults().stream().map(faults::get).toList()));
+    }
+
+    private static @Nullable VariantContent content(Configuration configuration) {
+        try {
+            return configuration
+                    .draft()
+                    .withText("duration", LONG_ENOUGH)
+                    .content(ScenarioReader.SEED);
+        } catch (InvalidScenarioException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.base.Command;
+import dev.anachron.history.Operation;
+import dev.anachron.load.yaml.Tree;
+import dev.anachron.load.yaml.Trees;
+import dev.anachron.run.bounded.RunResult;
+import dev.anachron.scenario.Setup;
+import dev.anachron.workload.counter.CounterWorkload;
+import dev.anachron.workload.register.RegisterWorkload;
+
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+
+/** Operations that a hunt tries in place of plain writes, which hide mistakes: a write that takes effect twice mostly looks right. */
+public enum OtherOperation {
+    ADD(Command.Add.class),
+    CAS(Command.CompareAndSet.class),
+    DELETE(Command.Delete.class);
+
+    private static final String LINEARIZABLE = "linearizable";
+
+    /** Fewer might be answered rightly by chance. */
+    private static final int SUCCESSES = 10;
+
+    private final Class<? extends Command> command;
+
+    OtherOperation(Class<? extends Command> command) {
+        this.command = command;
+    }
+
+    /** The workload with this share of reads. */
+    Tree workload(String reads) {
+        Trees trees = FaultSampler.TREES;
+        return switch (this) {
+            case ADD -> trees.map(CounterWorkload.KIND.name(), trees.map("reads", reads));
+            case CAS ->
+                trees.map(RegisterWorkload.KIND.name(), trees.map("reads", reads, "cas", "60%"));
+            case DELETE ->
+                trees.map(
+                        RegisterWorkload.KIND.name(), trees.map("reads", reads, "deletes", "30%"));
+        };
+    }
+
+    /** The kinds that a store of registers offers with the same promises. */
+    static List<OtherOperation> offered(Subject subject) {
+        Setup calm = subject.calm;
+        boolean free = !subject.scope.keeps(Scope.Part.LOAD)
+                && !subject.scope.keeps(Scope.Part.OPERATIONS)
+                && (subject.stated || calm.cluster().protocol().promises().isEmpty())
+                && subject.calibration.ended()
+                && subject.limits.isEmpty()
+                && subject.varied.isEmpty()
+                && subject.requiredPromises.promises(calm).stream()
+                        .anyMatch(List.of(LINEARIZABLE, "sequential")::contains)
+                && calm.clients().size() > 1
+                && calm.clients().stream()
+                        .allMatch(client -> RegisterWorkload.KIND.equals(client.workload()));
+        return Stream.of(values())
+                .filter(kind -> free
+                        && calm.cluster().protocol().serves(kind.command)
+                        && Watchdog.over(overseer -> kind.works(subject, overseer))
+                                .orElse(false))
+                .toList();
+    }
+
+    /** Few protocols say what they serve, so contending clients try it in a run without faults. */
+    private boolean works(Subject subject, LongConsumer overseer) {
+        long timeoutNanos = subject.longestTimeoutNanos();
+        Setup setup = Load.contending(subject, this)
+                .setup()
+                .map(one -> one.lasting(6 * timeoutNanos))
+                .orElse(null);
+        if (setup == null
+                || !(new Oracle(subject, overseer).judge(setup, 1, null)
+                        instanceof RunResult.Kept kept)) {
+            return false;
+        }
+        List<Operation> all = kept.assessment().run().history().operations();
+        return all.stream()
+                                .filter(one -> one.ok() && command.isInstance(one.command()))
+                                .count()
+                        >= SUCCESSES
+                && subject.requiredPromises.alsoCover(
+                        all.stream().map(Operation::command).toList(), subject.calm);
+    }
+}

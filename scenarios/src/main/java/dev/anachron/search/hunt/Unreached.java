@@ -1,0 +1,46 @@
+package dev.anachron.search.hunt;
+
+import dev.anachron.load.nemesis.RandomFaultKind;
+import dev.anachron.load.section.MessageTypes;
+import dev.anachron.scenario.Setup;
+import dev.anachron.spi.StepRule;
+import dev.anachron.step.StepMonitor;
+
+import java.util.List;
+
+/**
+ * What a hunt says nothing about.
+ *
+ * @param messages the protocol's types that were never sent
+ * @param faults the kinds that never had an effect
+ * @param rules the declared ones that no step could have broken
+ * @param lacksRules whether nodes elect leaders and keep logs, but their protocol declares no rules
+ */
+public record Unreached(
+        List<Situation> situations,
+        List<String> messages,
+        List<RandomFaultKind> faults,
+        List<StepRule> rules,
+        boolean lacksRules) {
+    static Unreached by(HuntStatistics runs, Subject subject) {
+        Setup.Cluster cluster = subject.calm.cluster();
+        List<StepRule> rules =
+                StepMonitor.rules(cluster, cluster.shards().all().get(0)).rules();
+        return new Unreached(
+                Situation.missing(runs.situations()),
+                MessageTypes.ofNodes(cluster.protocol()).stream()
+                        .filter(type -> !runs.messages().contains(type))
+                        .toList(),
+                subject.kinds.stream()
+                        .filter(kind -> kind != RandomFaultKind.BYZANTINE
+                                || subject.scope.faults().contains(kind))
+                        .filter(kind -> !runs.faults().containsKey(kind.text()))
+                        .toList(),
+                rules.stream()
+                        .filter(rule -> subject.scope.judges(rule.text())
+                                && !runs.tested().containsKey(rule.text()))
+                        .toList(),
+                rules.isEmpty()
+                        && runs.situations().containsAll(List.of(Situation.LEADER, Situation.LOG)));
+    }
+}

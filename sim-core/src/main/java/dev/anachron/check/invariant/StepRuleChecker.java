@@ -1,0 +1,61 @@
+package dev.anachron.check.invariant;
+
+import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.spi.StepRule;
+import dev.anachron.trace.BrokenRule;
+import dev.anachron.trace.CheckedSteps;
+
+import java.util.stream.Stream;
+
+/** Gives the verdict on a rule of single steps, which was checked during the run. */
+public final class StepRuleChecker extends AbstractChecker {
+    private final StepRule rule;
+
+    public StepRuleChecker(StepRule rule) {
+        super(rule.text(), rule.sentence());
+        this.rule = rule;
+    }
+
+    @Override
+    public boolean needsTrace() {
+        return true;
+    }
+
+    @Override
+    public Verdict judge(Dossier run) {
+        return check(run);
+    }
+
+    @Override
+    public Verdict check(Dossier part) {
+        CheckedSteps steps = part.trace().aftermath().steps();
+        BrokenRule broken = steps.broken().get(rule);
+        Long tests = steps.tests().get(rule);
+        if (broken != null) {
+            return verdict(broken);
+        } else if (tests == null) {
+            return Verdict.unknown(
+                    "It was not checked: the protocol must declare this rule, and 'expect' must name it."
+                            + (rule == StepRule.READS_SEE_COMMITS
+                                    ? " Clocks must be right, too."
+                                    : ""));
+        } else if (steps.contradiction() != null) {
+            return ConsistentFacts.undecided(steps.contradiction());
+        }
+        return tests == 0
+                ? Verdict.untested("Nothing to judge: no node noted or reported what it needs.")
+                : Verdict.valid("Held at every step; " + tests + " concerned it.");
+    }
+
+    static Verdict verdict(BrokenRule broken) {
+        return Verdict.invalid(
+                broken.reason(),
+                Stream.concat(
+                                broken.facts().stream().map(Evidence::of),
+                                Stream.of(new Evidence(-1, broken.atNanos(), broken.reason())))
+                        .toList());
+    }
+}

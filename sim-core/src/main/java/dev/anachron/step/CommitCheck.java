@@ -1,0 +1,98 @@
+package dev.anachron.step;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.StepRule;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** When an entry of a log may be committed. Logs match, so the latest committed entry stands for all before it. */
+final class CommitCheck implements StepCheck {
+    private final ConsensusGroup group;
+    private long highest;
+
+    /** The fact of the present handler that commits more than any before, and the node's term then. */
+    private @Nullable Noted advance;
+
+    private long term;
+
+    /** The fact of the present handler by which its log may have lost entries. */
+    private @Nullable Noted loss;
+
+    private @Nullable Committed latest;
+
+    private record Committed(Noted noted, Version entry, List<List<NodeId>> voters) {}
+
+    CommitCheck(ConsensusGroup group) {
+        this.group = group;
+    }
+
+    @Override
+    public void noted(Noted noted, NodeSteps node) {
+        Fact fact = noted.fact();
+        long index = fact instanceof Fact.Commit commit
+                ? commit.index()
+                : fact instanceof Fact.Apply apply ? apply.entry().position() : 0;
+        if (index > highest) {
+            highest = index;
+            advance = noted;
+            term = node.log.leads() && fact instanceof Fact.Commit ? node.log.term() : 0;
+        } else if (fact instanceof Fact.Truncate || fact instanceof Fact.Recover) {
+            loss = noted;
+        }
+    }
+
+    @Override
+    public void ended(NodeSteps node) {
+        Fact.Append entry = node.log.entry(highest);
+        if (advance != null && entry != null && !node.voters().isEmpty()) {
+            latest = new Committed(advance, entry.entry(), node.voters());
+            checkQuorum(latest, null);
+            checkTerm(latest);
+        } else if (loss != null && latest != null) {
+            checkQuorum(latest, loss);
+        }
+        advance = null;
+        loss = null;
+    }
+
+    private void checkQuorum(Committed committed, @Nullable Noted lost) {
+        if (!group.checks(StepRule.COMMITTED_ON_QUORUM)) {
+            return;
+        }
+        String few = group.belowQuorum(
+                committed.voters(),
+                group.rules.commitQuorum(),
+                node -> node.stores(committed.entry()));
+        if (few != null) {
+            String did = lost == null
+                    ? committed.noted().node() + " committed "
+                    : lost.node() + " lost the committed entry ";
+            group.report(
+                    StepRule.COMMITTED_ON_QUORUM,
+                    did + committed.entry() + ", which was then stored by " + few,
+                    committed.noted(),
+                    lost);
+        }
+    }
+
+    private void checkTerm(Committed committed) {
+        Version entry = committed.entry();
+        if (term > 0
+                && group.checks(StepRule.COMMITTED_IN_OWN_TERM)
+                && entry.epoch() != term
+                && committed.voters().stream()
+                        .anyMatch(all -> group.belowQuorum(
+                                        List.of(all), all.size(), node -> node.stores(entry))
+                                != null)) {
+            group.report(
+                    StepRule.COMMITTED_IN_OWN_TERM,
+                    committed.noted().node() + ", the leader of term " + term + ", committed up to "
+                            + entry + ", an entry of term " + entry.epoch()
+                            + " that not all nodes had",
+                    committed.noted());
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package dev.anachron.step;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+import dev.anachron.spi.ConsensusState;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.StepRule;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Terms, ballots and promises never fall. A term binds a node once it has sent something in it, so it may save it that late. */
+final class EpochCheck implements StepCheck {
+    private final ConsensusGroup group;
+    private final Bounds[] bounds;
+
+    /** A node may fill an instance that is decided with any ballot. */
+    private final Map<Long, Noted> chosen = new LinkedHashMap<>();
+
+    /** What binds one node. */
+    private static final class Bounds {
+        @Nullable
+        Noted role;
+
+        long promised;
+        long promisedNanos;
+
+        @Nullable
+        Noted promise;
+
+        final Map<Long, Noted> accepted = new LinkedHashMap<>();
+    }
+
+    EpochCheck(ConsensusGroup group) {
+        this.group = group;
+        this.bounds = new Bounds[group.ids.size()];
+        Arrays.setAll(bounds, unused -> new Bounds());
+    }
+
+    @Override
+    public void noted(Noted noted, NodeSteps node) {
+        if (noted.fact() instanceof Fact.Voted vote && isForAllInstances(node)) {
+            checkPromise(node, "voted in", vote.epoch(), noted);
+            raisePromise(node, vote.epoch(), noted);
+        } else if (noted.fact() instanceof Fact.Chosen decision) {
+            chosen.putIfAbsent(decision.proposal().position(), noted);
+        } else if (noted.fact() instanceof Fact.Accepted accepted
+                && chosen.get(accepted.proposal().position()) == null) {
+            checkAcceptance(noted, accepted.proposal(), node);
+        }
+    }
+
+    /** A promise of Paxos may concern one instance only. */
+    private boolean isForAllInstances(NodeSteps node) {
+        return group.rules.rules().contains(StepRule.ONE_VOTE_PER_TERM)
+                || node.state.promised() != ConsensusState.UNKNOWN;
+    }
+
+    private void checkAcceptance(Noted noted, Version proposal, NodeSteps node) {
+        Map<Long, Noted> accepted = bounds[node.index].accepted;
+        Noted earlier = accepted.get(proposal.position());
+        accepted.put(proposal.position(), noted);
+        long before = earlier == null
+                ? 0
+                : ((Fact.Accepted) earlier.fact()).proposal().epoch();
+        if (proposal.epoch() < before && group.checks(StepRule.PROMISES_NEVER_FALL)) {
+            group.report(
+                    StepRule.PROMISES_NEVER_FALL,
+                    node.id + " accepted ballot " + proposal.epoch() + " for instance "
+                            + proposal.position() + ", after ballot " + before,
+                    earlier,
+                    noted);
+        }
+        checkPromise(node, "accepted a value of", proposal.epoch(), noted);
+        if (node.state.promised() != ConsensusState.UNKNOWN) {
+            raisePromise(node, proposal.epoch(), noted);
+        }
+    }
+
+    /** Checks the state after any handler. */
+    void checkState(NodeSteps node) {
+        checkTerm(node);
+        long promised = node.state.promised();
+        if (promised != ConsensusState.UNKNOWN && promised != bounds[node.index].promised) {
+            checkPromise(node, "was ready to accept", promised, node.role);
+            if (node.sends) {
+                raisePromise(node, promised, null);
+            }
+        }
+    }
+
+    private void checkTerm(NodeSteps node) {
+        Noted now = node.role;
+        Noted before = bounds[node.index].role;
+        if (now == null || now.equals(before)) {
+            return;
+        }
+        if (before != null
+                && group.checks(StepRule.TERMS_NEVER_FALL)
+                && epoch(now) < epoch(before)) {
+            group.report(
+                    StepRule.TERMS_NEVER_FALL,
+                    node.id + " was in " + named(node, epoch(now)) + ", but it had acted in "
+                            + named(node, epoch(before)) + node.crashSince(before.atNanos()),
+                    before,
+                    now);
+        }
+        if (node.sends) {
+            bounds[node.index].role = now;
+        }
+    }
+
+    private void checkPromise(NodeSteps node, String did, long epoch, @Nullable Noted noted) {
+        Bounds own = bounds[node.index];
+        if (group.checks(StepRule.PROMISES_NEVER_FALL) && epoch < own.promised) {
+            group.report(
+                    StepRule.PROMISES_NEVER_FALL,
+                    node.id + " " + did + " " + named(node, epoch)
+                            + ", but it had promised or accepted " + named(node, own.promised)
+                            + " at " + SimTime.moment(own.promisedNanos)
+                            + node.crashSince(own.promisedNanos),
+                    own.promise,
+                    noted);
+        }
+    }
+
+    private void raisePromise(NodeSteps node, long epoch, @Nullable Noted noted) {
+        Bounds own = bounds[node.index];
+        if (epoch > own.promised) {
+            own.promised = epoch;
+            own.promisedNanos = group.nowNanos;
+            own.promise = noted;
+        }
+    }
+
+    private static long epoch(Noted role) {
+        return ((Fact.Role) role.fact()).epoch();
+    }
+
+    private static String named(NodeSteps node, long epoch) {
+        return (node.role == null ? "ballot" : ((Fact.Role) node.role.fact()).era()) + " " + epoch;
+    }
+}

@@ -1,0 +1,148 @@
+package dev.anachron.step;
+
+import dev.anachron.base.Described;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+import dev.anachron.spi.ConsensusState;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.StepRule;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Which values acceptors may accept, and when one is chosen ("Paxos Made Simple", sections 2.2 and 2.3). */
+final class ProposalCheck implements StepCheck {
+    private final ConsensusGroup group;
+    private final Map<Long, List<Ballot>> instances = new LinkedHashMap<>();
+
+    /** By ballot, the role with which a proposer began it. */
+    private final Map<Long, Noted> begun = new LinkedHashMap<>();
+
+    /** The facts of the present handler. */
+    private final List<Noted> unchecked = new ArrayList<>();
+
+    /** A value in one ballot of one instance, with all nodes that ever accepted it. */
+    private record Ballot(Noted first, long number, Described value, List<NodeSteps> acceptors) {
+        String text() {
+            return "\"" + value.text() + "\" in ballot " + number;
+        }
+    }
+
+    ProposalCheck(ConsensusGroup group) {
+        this.group = group;
+    }
+
+    private List<Ballot> ballots(Version proposal) {
+        List<Ballot> fresh = new ArrayList<>();
+        return Objects.requireNonNullElse(instances.putIfAbsent(proposal.position(), fresh), fresh);
+    }
+
+    @Override
+    public void noted(Noted noted, NodeSteps node) {
+        if (noted.fact() instanceof Fact.Accepted accepted) {
+            ballot(noted, accepted).acceptors().add(node);
+            unchecked.add(noted);
+        } else if (noted.fact() instanceof Fact.Chosen) {
+            unchecked.add(noted);
+        } else if (noted.fact() instanceof Fact.Role role
+                && role.stands()
+                && node.state.promised() != ConsensusState.UNKNOWN) {
+            checkFreshBallot(noted, role.epoch(), node);
+        }
+    }
+
+    /** For a node whose ballots count for all instances. After a restart it has forgotten what it proposed in them. */
+    private void checkFreshBallot(Noted noted, long ballot, NodeSteps node) {
+        Noted first = begun.putIfAbsent(ballot, noted);
+        if (first != null
+                && first.node().equals(node.id)
+                && node.crashedNanos > first.atNanos()
+                && group.checks(StepRule.SAFE_PROPOSALS)) {
+            group.report(
+                    StepRule.SAFE_PROPOSALS,
+                    node.id + " began ballot " + ballot + ", which it had used at "
+                            + SimTime.moment(first.atNanos()) + node.crashSince(first.atNanos()),
+                    first,
+                    noted);
+        }
+    }
+
+    private Ballot ballot(Noted noted, Fact.Accepted accepted) {
+        List<Ballot> all = ballots(accepted.proposal());
+        for (Ballot one : all) {
+            if (one.number() == accepted.proposal().epoch()
+                    && one.value().equals(accepted.value())) {
+                return one;
+            }
+        }
+        Ballot first =
+                new Ballot(noted, accepted.proposal().epoch(), accepted.value(), new ArrayList<>());
+        all.add(first);
+        return first;
+    }
+
+    @Override
+    public void ended(NodeSteps node) {
+        // The present members say nothing about the quorums of earlier instances.
+        for (int i = 0;
+                i < unchecked.size() && !group.reconfigured && !node.voters().isEmpty();
+                i++) {
+            Noted noted = unchecked.get(i);
+            if (noted.fact() instanceof Fact.Accepted accepted
+                    && group.checks(StepRule.SAFE_PROPOSALS)) {
+                checkAcceptance(noted, accepted, node);
+            } else if (noted.fact() instanceof Fact.Chosen chosen
+                    && !instances.isEmpty()
+                    && group.checks(StepRule.CHOSEN_BY_QUORUM)) {
+                checkChoice(noted, chosen, node);
+            }
+        }
+        unchecked.clear();
+    }
+
+    private void checkAcceptance(Noted noted, Fact.Accepted accepted, NodeSteps node) {
+        Ballot own = ballot(noted, accepted);
+        for (Ballot other : ballots(accepted.proposal())) {
+            Ballot lower = other.number() < own.number() ? other : own;
+            boolean same = other.number() == own.number();
+            if (!other.value().equals(own.value())
+                    && (same || belowQuorum(lower.acceptors(), node) == null)) {
+                group.report(
+                        StepRule.SAFE_PROPOSALS,
+                        node.id + " accepted " + own.text() + " for instance "
+                                + accepted.proposal().position() + ", but "
+                                + other.first().node() + " had accepted " + other.text()
+                                + (same ? "" : ", and ballot " + lower.number() + " had a quorum"),
+                        other.first(),
+                        noted);
+                return;
+            }
+        }
+    }
+
+    private void checkChoice(Noted noted, Fact.Chosen chosen, NodeSteps node) {
+        List<NodeSteps> most = List.of();
+        for (Ballot one : ballots(chosen.proposal())) {
+            if (one.value().equals(chosen.value())) {
+                if (belowQuorum(one.acceptors(), node) == null) {
+                    return;
+                }
+                most = one.acceptors().size() > most.size() ? one.acceptors() : most;
+            }
+        }
+        group.report(
+                StepRule.CHOSEN_BY_QUORUM,
+                node.id + " took \"" + chosen.value().text() + "\" for chosen in instance "
+                        + chosen.proposal().position()
+                        + ", but in its best ballot it was accepted by " + belowQuorum(most, node),
+                noted);
+    }
+
+    private @Nullable String belowQuorum(List<NodeSteps> acceptors, NodeSteps node) {
+        return group.belowQuorum(node.voters(), group.rules.commitQuorum(), acceptors::contains);
+    }
+}

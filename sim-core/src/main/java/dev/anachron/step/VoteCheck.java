@@ -1,0 +1,131 @@
+package dev.anachron.step;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.RoleKind;
+import dev.anachron.spi.StepRule;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Who may vote for whom, and who may lead. */
+final class VoteCheck implements StepCheck {
+    private static final Comparator<Version> UP_TO_DATE =
+            Comparator.comparingLong(Version::epoch).thenComparingLong(Version::position);
+
+    private final ConsensusGroup group;
+    private final Map<Long, Election> elections = new LinkedHashMap<>();
+
+    /** Without any vote among the facts, nothing is known about quorums. */
+    private boolean hasVotes;
+
+    private @Nullable Noted elected;
+
+    /** The votes of one epoch. */
+    private static final class Election {
+        /** By voter, its first vote or its own candidacy. */
+        final Map<NodeId, Noted> votes = new LinkedHashMap<>();
+
+        /** By candidate, its last entry. */
+        final Map<NodeId, Version> lastEntries = new LinkedHashMap<>();
+
+        /** By candidate, all who voted for it. */
+        final Map<NodeId, List<NodeId>> grants = new LinkedHashMap<>();
+    }
+
+    VoteCheck(ConsensusGroup group) {
+        this.group = group;
+    }
+
+    private Election in(long epoch) {
+        return elections.computeIfAbsent(epoch, unused -> new Election());
+    }
+
+    @Override
+    public void noted(Noted noted, NodeSteps node) {
+        if (noted.fact() instanceof Fact.Voted vote) {
+            hasVotes |= !vote.candidate().equals(node.id);
+            checkVote(noted, vote, node);
+        } else if (noted.fact() instanceof Fact.Role role) {
+            if (role.leads() && !(node.log.leads() && node.log.term() == role.epoch())) {
+                elected = noted;
+            } else if (role.kind() == RoleKind.CANDIDATE && role.epoch() > node.log.term()) {
+                in(role.epoch()).votes.putIfAbsent(node.id, noted);
+                if (node.recovered && group.contradictions.hasLogs()) {
+                    in(role.epoch()).lastEntries.put(node.id, node.log.lastEntry());
+                }
+            }
+        }
+    }
+
+    private void checkVote(Noted noted, Fact.Voted vote, NodeSteps voter) {
+        Election election = in(vote.epoch());
+        election.grants
+                .computeIfAbsent(vote.candidate(), unused -> new ArrayList<>())
+                .add(voter.id);
+        Noted first = election.votes.putIfAbsent(voter.id, noted);
+        if (group.checks(StepRule.ONE_VOTE_PER_TERM)
+                && first != null
+                && !candidate(first).equals(vote.candidate())) {
+            group.report(
+                    StepRule.ONE_VOTE_PER_TERM,
+                    voted(voter, vote) + ", but it had voted for " + candidate(first) + " at "
+                            + SimTime.moment(first.atNanos()) + voter.crashSince(first.atNanos()),
+                    first,
+                    noted);
+        }
+        // A vote that is only repeated may come after entries of the winner.
+        Version theirs = first == null ? election.lastEntries.get(vote.candidate()) : null;
+        if (theirs != null
+                && group.checks(StepRule.ELECTION_RESTRICTION)
+                && UP_TO_DATE.compare(theirs, voter.log.lastEntry()) < 0) {
+            group.report(
+                    StepRule.ELECTION_RESTRICTION,
+                    voted(voter, vote) + ", although its own log ended with "
+                            + voter.log.lastEntry() + " and the candidate's "
+                            + (theirs.position() == 0 ? "was empty" : "with " + theirs),
+                    election.votes.get(vote.candidate()),
+                    noted);
+        }
+    }
+
+    private static NodeId candidate(Noted vote) {
+        return vote.fact() instanceof Fact.Voted given ? given.candidate() : vote.node();
+    }
+
+    private static String voted(NodeSteps voter, Fact.Voted vote) {
+        return voter.id + " voted for " + vote.candidate() + " in " + vote.era() + " "
+                + vote.epoch();
+    }
+
+    @Override
+    public void ended(NodeSteps node) {
+        Noted leader = elected;
+        elected = null;
+        if (leader == null
+                || !hasVotes
+                || node.voters().isEmpty()
+                || !group.checks(StepRule.ELECTED_BY_QUORUM)) {
+            return;
+        }
+        Fact.Role role = (Fact.Role) leader.fact();
+        List<NodeId> grants = in(role.epoch()).grants.getOrDefault(node.id, List.of());
+        String few = group.belowQuorum(
+                node.voters(),
+                group.rules.electionQuorum(),
+                one -> one == node || grants.contains(one.id));
+        if (few != null) {
+            group.report(
+                    StepRule.ELECTED_BY_QUORUM,
+                    node.id + " began to lead in " + role.era() + " " + role.epoch()
+                            + ", elected by " + few,
+                    leader);
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package dev.anachron.trace;
+
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+
+/**
+ * The step in which a node broke a rule.
+ *
+ * @param reason a sentence for people
+ * @param facts those that show it, the oldest first
+ */
+public record BrokenRule(long atNanos, String reason, List<Noted> facts) {
+    public BrokenRule {
+        facts = List.copyOf(facts);
+    }
+}
