@@ -30,6 +30,11 @@
       <artifactId>jmh-core</artifactId>
       <version>${jmh.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.pitest</groupId>
+      <artifactId>pitest</artifactId>
+      <version>${pitest.version}</version>
+    </dependency>
     <!-- Its event lists need none of the drawing and statistics libraries that it asks for. -->
     <dependency>
       <groupId>ca.umontreal.iro.simul</groupId>

@@ -81,14 +81,4 @@ record Mistake(
                                 + " }]\n")
                 + (expect.isEmpty() ? "" : "expect: { " + expect + " }\n"));
     }
-
-    /** A scenario with a usual nemesis and the same settings, for Raft. */
-    Draft blind() {
-        Draft draft = Draft.of(resource("blind.yaml"));
-        for (String setting : allSettings()) {
-            String[] sides = setting.split(": ", 2);
-            draft = draft.with("cluster.settings." + sides[0], sides[1]);
-        }
-        return draft;
-    }
 }

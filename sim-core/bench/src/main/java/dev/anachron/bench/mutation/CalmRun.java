@@ -1,0 +1,47 @@
+package dev.anachron.bench.mutation;
+
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Checkers;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Simulation;
+import dev.anachron.engine.SimulationException;
+import dev.anachron.history.Operation;
+
+import java.util.List;
+
+/** One short run without faults, since a mutant that fails in it needs no hunt. */
+final class CalmRun {
+
+    private static final long NANOS = SimTime.seconds(2);
+
+    private CalmRun() {}
+
+    /** Whether it has an exception, stops serving, or breaks this promise or state machine safety. */
+    static boolean fails(PlainScenario scenario, String promise) {
+        Run run;
+        try {
+            run = Simulation.of(scenario.draft().setup().orElseThrow().lasting(NANOS), 1)
+                    .run();
+        } catch (SimulationException | AssertionError | StackOverflowError e) {
+            return true;
+        }
+        Dossier dossier = new Dossier(run.history(), run.trace());
+        List<String> judged =
+                List.of(promise, "state-machine-safety", Checkers.NO_EXCEPTIONS.name());
+        return !servesReadsAndWrites(run)
+                || Checkers.all().stream()
+                        .filter(checker -> judged.contains(checker.name()))
+                        .anyMatch(checker ->
+                                checker.judge(dossier).status() == Verdict.Status.INVALID);
+    }
+
+    private static boolean servesReadsAndWrites(Run run) {
+        List<Operation> late = run.history().operations().stream()
+                .filter(one -> one.ok() && one.returnedNanos() > NANOS / 2)
+                .toList();
+        return late.stream().anyMatch(Operation::isRead)
+                && !late.stream().allMatch(Operation::isRead);
+    }
+}
