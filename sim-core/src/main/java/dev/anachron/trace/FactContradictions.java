@@ -116,11 +116,11 @@ public final class FactContradictions {
                     noted,
                     "Apply(" + entry + ")",
                     "its log had " + (there == null ? "no entry" : there.entry()) + " there");
-        } else if (entry.position() > 1 && log.lastInState() == 0) {
+        } else if (entry.position() > 1 && log.lastInState() == 0 && !log.disk().isEmpty()) {
             add(
                     noted,
                     "Apply(" + entry + ")",
-                    "it had applied nothing since its start, and had no Snapshot for its state");
+                    "it had applied nothing since its restart, and had no Snapshot for its state");
         }
     }
 
