@@ -169,6 +169,27 @@ class StoriesAreTrueTest {
         assertThat(kinds).containsKey("Gone");
     }
 
+    /** The only node loses power while its late answer is on its way, so the outage goes on across that answer. */
+    @Test
+    void ofAnAnswerWithinAnOutage() throws InvalidScenarioException {
+        Source source = new Source("answered.yaml", """
+                name: answered
+                duration: 2s
+                cluster: { protocol: quorum, nodes: 1 }
+                clients: [{ name: c1, timeout: 900ms }]
+                script: [{ at: 90ms, client: c1, write: { x: 1 } }, { at: 200ms, client: c1, read: x }]
+                faults:
+                  - { at: 0ms, for: 700ms, jam: {} }
+                  - { when: append, for: 10ms, power-cut: n1 }
+                expect: { unavailable-for: "< 300ms" }
+                """);
+
+        audit("answered", ScenarioLoader.load(source, Overrides.NONE).scenario(), true);
+
+        assertThat(wrong).isEmpty();
+        assertThat(kinds).containsEntry("Outage", 1);
+    }
+
     private void audit(String name, Scenario scenario, boolean withCauses) {
         scenario.variants().forEach(variant -> audit(name, scenario, variant, withCauses));
     }

@@ -143,7 +143,7 @@ public final class Waits {
         List<Wait> waits = new ArrayList<>();
         if (!subject.startsWith("latency.")) {
             Outages.of(part).byClient().forEach((client, outages) -> {
-                for (Interval outage : outages) {
+                for (Interval outage : betweenAnswers(outages, client, part)) {
                     waits.add(new Wait(
                             client, request(subject, client, outage, part), outage.toNanos()));
                 }
@@ -154,6 +154,31 @@ public final class Waits {
         }
         long longestNanos = longestNanos(waits);
         slowest(subject, part).filter(wait -> wait.nanos() > longestNanos).ifPresent(waits::add);
+        return waits;
+    }
+
+    /** An answer that was on its way when all nodes went down ends no outage, but it ends its client's wait. */
+    private static List<Interval> betweenAnswers(
+            List<Interval> outages, NodeId client, Dossier part) {
+        List<Operation> answered = outages.isEmpty()
+                ? List.of()
+                : part.history().operations().stream()
+                        .filter(one -> one.ok() && one.client().equals(client))
+                        .toList();
+        List<Interval> waits = new ArrayList<>();
+        int next = 0;
+        for (Interval outage : outages) {
+            long fromNanos = outage.fromNanos();
+            for (;
+                    next < answered.size() && answered.get(next).returnedNanos() < outage.toNanos();
+                    next++) {
+                if (answered.get(next).invokedNanos() > outage.fromNanos()) {
+                    waits.add(new Interval(fromNanos, answered.get(next).returnedNanos()));
+                    fromNanos = answered.get(next).returnedNanos();
+                }
+            }
+            waits.add(new Interval(fromNanos, outage.toNanos()));
+        }
         return waits;
     }
 
