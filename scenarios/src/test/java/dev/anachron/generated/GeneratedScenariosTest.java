@@ -9,6 +9,9 @@ import dev.anachron.spi.Protocol;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import net.jqwik.api.AfterFailureMode;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -66,7 +69,7 @@ class GeneratedScenariosTest {
         }
     }
 
-    /** Some promises apply so rarely that a thousand scenarios can miss them. */
+    /** Some promises apply so rarely that a thousand scenarios can miss them. With default settings they apply more often. */
     private void judgeMoreUntilTested(String protocol) {
         for (int number = 1;
                 number <= 5000 && tally.of(protocol, Count.PROMISE_TESTED) == 0;
@@ -74,11 +77,17 @@ class GeneratedScenariosTest {
             Document scenario = ScenarioGenerator.numbered(number);
             Setup setup = scenario.setup();
             if (setup != null && setup.cluster().protocol().name().equals(protocol)) {
-                Findings findings = Judges.of(scenario);
-                assertThat(findings.defects())
-                        .as("defects of scenario %d", number)
-                        .isEmpty();
-                tally.add(findings);
+                for (Document one : List.of(
+                        scenario,
+                        scenario.with(
+                                "cluster",
+                                new TreeMap<>(Map.of("protocol", protocol, "nodes", 5))))) {
+                    Findings findings = Judges.of(one);
+                    assertThat(findings.defects())
+                            .as("defects of %s", one.yaml())
+                            .isEmpty();
+                    tally.add(findings);
+                }
             }
         }
     }
