@@ -8,7 +8,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** When an entry of a log may be committed. Logs match, so the latest committed entry stands for all before it. */
+/** Checks the rules of commits. Only the latest committed entry is checked, since a log with it has all earlier ones. */
 final class CommitCheck implements StepCheck {
     private final ConsensusGroup group;
     private long highest;

@@ -124,7 +124,7 @@ record HuntText(Terminal terminal) {
                             gaps.faults().stream().map(RandomFaultKind::text).toList()));
         }
         if (!gaps.rules().isEmpty()) {
-            clauses.add("no step tested these rules, for lack of an occasion or of facts:  "
+            clauses.add("no step tested these rules, for lack of an occasion or of facts: "
                     + Enumerations.all(gaps.rules().stream().map(StepRule::text).toList()));
         }
         if (gaps.lacksRules()) {

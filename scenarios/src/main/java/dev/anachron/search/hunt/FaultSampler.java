@@ -122,7 +122,7 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         return strikes;
     }
 
-    /** All that a node has got so far returns when it begins something anew, and may mistake that for answers. */
+    /** Replays old messages to a node at its election, candidacy or restart, when they resemble new answers. */
     private List<RandomFault> replays(long endNanos) {
         List<Cue> beginnings = Stream.of(Cue.CANDIDACY, Cue.ELECTION, Cue.RESTART)
                 .filter(vocabulary.cues()::contains)

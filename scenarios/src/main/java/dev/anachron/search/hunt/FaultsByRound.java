@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses faults anew for each round of a protocol, which begins when a node stands or is elected: whom that node reaches, who
+ * Chooses faults separately for each round of a protocol, which begins when a node stands or is elected: whom that node reaches, who
  * follows it, and in which later round its messages arrive or return. So each round leaves work half done for the next (Drăgoi
  * and others, "Testing consensus implementations using communication closure", OOPSLA 2020).
  */
@@ -197,7 +197,7 @@ final class FaultsByRound {
         }
     }
 
-    /** Those who were cut off with the owner may stay away for longer. */
+    /** A node that is cut off with the owner may stay cut off in later rounds. */
     private void cut(int round, long afterNanos, List<String> side) {
         List<String> rest = List.of(Targets.OTHERS);
         add(RandomFaultKind.PARTITION, round, afterNanos, 1, List.of(side, rest));

@@ -150,7 +150,7 @@ record Reduction(Subject subject, Symptom symptom, Draft draft) {
                                         || forGood.contains(planned.fault())));
     }
 
-    /** The user's sizes stay. So does that of a cluster that is too slow or too stale, since any store of one node is down with it. */
+    /** Shrinking keeps the user's sizes. For a bound on a number it keeps three nodes, since one fault stops any smaller cluster. */
     private boolean hasFairSize(Setup setup, Setup first) {
         int nodes = setup.cluster().nodes().size();
         int before = first.cluster().nodes().size();

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
-/** Gives a preparing run up if a handler never returns. The hunt itself then reports that. */
+/** Stops waiting for a run before the hunt if a handler never returns. The hunt itself then reports that. */
 final class Watchdog {
     static final int PATIENCE_SECONDS = 15;
 
