@@ -224,6 +224,9 @@ final class MessageDispatcher implements Network.Carrier {
         long arrivalNanos = flight.inOrder()
                 ? route.link.arrivalNanos(now, flight.nanos())
                 : SimTime.plus(now, flight.nanos());
+        if (flight.extraNanos() > 0) {
+            recorder.delayed(arrivalNanos);
+        }
         deliver(route, envelope.message(), envelope.id(), arrivalNanos);
     }
 

@@ -17,6 +17,9 @@ public interface Observer {
 
     default void sent(long atNanos, NodeId sender, Message message) {}
 
+    /** A message has left that needs longer than its link alone would. */
+    default void delayed(long arrivalNanos) {}
+
     /** A node or client begins to handle a message. */
     default void received(long atNanos, NodeId receiver, Message message) {}
 

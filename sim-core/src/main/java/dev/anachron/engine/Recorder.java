@@ -197,6 +197,12 @@ final class Recorder {
         return id;
     }
 
+    void delayed(long arrivalNanos) {
+        for (Observer observer : observers) {
+            observer.delayed(arrivalNanos);
+        }
+    }
+
     void delivered(
             long atNanos, long arrivedNanos, long id, NodeId from, SimProcess to, Message message) {
         lastNanos = atNanos;

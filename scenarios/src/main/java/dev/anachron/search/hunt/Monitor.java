@@ -138,6 +138,11 @@ final class Monitor implements Observer {
         }
     }
 
+    @Override
+    public void delayed(long arrivalNanos) {
+        recovery.delayed(arrivalNanos);
+    }
+
     private void guard(NodeId party, TraceEvent.Insight event) {
         Shard home = breach != null || guards.isEmpty()
                 ? null

@@ -52,6 +52,9 @@ final class Recovery {
     private final List<Kind> kinds;
     private long calmNanos;
 
+    /** When the last message arrives that a fault has delayed. Until then it may block its link. */
+    private long arrivedNanos;
+
     /** Stays empty unless every node must catch up. */
     private final AppliedEntries entries = new AppliedEntries();
 
@@ -134,6 +137,12 @@ final class Recovery {
         }
     }
 
+    void delayed(long arrivalNanos) {
+        if (!acting.isEmpty()) {
+            arrivedNanos = Math.max(arrivedNanos, arrivalNanos);
+        }
+    }
+
     void noted(long atNanos, NodeId node, Fact fact) {
         if (catchesUp) {
             entries.noted(atNanos, node, fact);
@@ -150,7 +159,7 @@ final class Recovery {
     }
 
     boolean isOverdue(long nowNanos) {
-        return quietForNanos(nowNanos) >= quietNanos;
+        return Math.min(quietForNanos(nowNanos), nowNanos - arrivedNanos) >= quietNanos;
     }
 
     void invoked(NodeId client, Command command) {
@@ -214,6 +223,7 @@ final class Recovery {
         if (!isOverdue(nowNanos)) {
             return null;
         }
+        long sinceNanos = Math.max(calmNanos, arrivedNanos);
         if (stalled.isEmpty()) {
             AppliedEntries.Behind behind = behind();
             return behind == null || nowNanos - behind.sinceNanos() < quietNanos / 2
@@ -223,7 +233,7 @@ final class Recovery {
                             Scope.LIVENESS,
                             behind.node() + " has not applied entry " + behind.entry() + " in the "
                                     + SimTime.span(quietNanos) + " after "
-                                    + SimTime.moment(calmNanos)
+                                    + SimTime.moment(sinceNanos)
                                     + ", although all nodes were up and connected.");
         }
         String what = stalled.size() > 1 ? "operation" : stalled.get(0).reads ? "read" : "change";
@@ -231,7 +241,7 @@ final class Recovery {
                 Symptom.Kind.STALL,
                 Scope.LIVENESS,
                 "No " + what + " succeeded in the " + SimTime.span(quietNanos) + " after "
-                        + SimTime.moment(calmNanos) + ", although "
+                        + SimTime.moment(sinceNanos) + ", although "
                         + (forGood.isEmpty() ? "all nodes were" : "enough nodes were")
                         + " up and connected.");
     }

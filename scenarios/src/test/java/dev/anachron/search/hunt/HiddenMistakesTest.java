@@ -19,6 +19,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Simulated;
+import dev.anachron.run.bounded.RunResult;
 import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.search.parallel.ThisMachine;
@@ -284,5 +285,23 @@ class HiddenMistakesTest {
 
         assertThat(run.messages().sent()).isGreaterThan(50_000);
         assertThat(run.trace().aftermath().storm()).isNull();
+    }
+
+    /** The fault is short, but the links keep the order of messages. */
+    @ParameterizedTest
+    @CsvSource({"'', false", "ignore-own-vote, true"})
+    void theTimeToRecoverBeginsWhenDelayedMessagesHaveArrived(String bug, boolean stalls) {
+        Draft plain = scenario("zab", bug);
+        Oracle oracle = new Oracle(new Subject(plain, Scope.OPEN));
+        Draft blocked = plain.with(
+                "faults", "[{ at: 0ms, for: 100ms, delay: { from: all, to: all, by: 10s } }]");
+
+        RunResult early =
+                oracle.judge(blocked.with("duration", "9s").setup().orElseThrow(), 1, null);
+        RunResult late =
+                oracle.judge(blocked.with("duration", "20s").setup().orElseThrow(), 1, null);
+
+        assertThat(early.symptom()).isNull();
+        assertThat(late.symptom() != null).isEqualTo(stalls);
     }
 }
