@@ -269,7 +269,7 @@ public record VariantView(
                 : focus == null ? told : PrecedingAnswer.with(judged, focus, told);
         Recording recording =
                 FilmRecorder.record(judged, HighlightSelector.cues(judged, focus, why, scene));
-        PictureSubject plot = Focus.plot(judged, focus, told, subject, mark);
+        
         return new VariantView(
                 VariantRow.of(judged, scene.anchor(), promise, mark),
                 story(judged),
@@ -285,13 +285,7 @@ public record VariantView(
                 judged.measures().stream().map(MeasureView::of).toList(),
                 judged.run().trace().hash(),
                 films.apply(recording.film()),
-                SummaryPicture.of(
-                        recording,
-                        plot,
-                        focus == null
-                                ? PictureCause.NONE
-                                : PictureCause.of(judged, focus.finding(), plot),
-                        mark.wrong()),
+                FirstPicture.of(judged, recording, focus, told, subject, mark),
                 Lesson.of(
                         judged,
                         focus,

@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.explain.WaitStories;
+
 import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -174,7 +176,7 @@ final class WhyItHeld {
                             ? ": rather no answer than one that may be wrong."
                             : ". It was not told that it had been done.");
         }
-        List<Path> waits = Explanation.ofWait(operation, judged.dossier());
+        List<Path> waits = WaitStories.ofWait(operation, judged.dossier());
         steps.add(Step.of(
                 operation.invokedNanos(),
                 operation.id(),

@@ -1,5 +1,9 @@
 package dev.anachron.audit;
 
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.TransactionClaim;
+
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
@@ -41,6 +45,12 @@ final class Auditor {
             return happened(step);
         } else if (claim instanceof Copy copy) {
             return new CopyAuditor(this).isTrue(copy);
+        } else if (claim instanceof ConsensusClaim one) {
+            return new ConsensusAuditor(this).isTrue(one);
+        } else if (claim instanceof TransactionClaim one) {
+            return new TransactionAuditor(this).isTrue(one);
+        } else if (claim instanceof OutageClaim one) {
+            return new OutageAuditor(this).isTrue(one);
         } else if (claim instanceof Path path) {
             return new PathAuditor(trace).isTrue(path);
         }

@@ -64,14 +64,14 @@ public final class Explanation {
         if (verdict.status() != Status.INVALID) {
             return List.of();
         }
-        Causes causes = Waits.isAbout(subject) ? ofToldWaits(subject, run, found) : found;
+        Causes causes = Waits.isAbout(subject) ? WaitStories.ofToldWaits(subject, run, found) : found;
         List<Claim> claims =
-                new ArrayList<>(Waits.isAbout(subject) ? ofWaits(subject, run, causes) : List.of());
+                new ArrayList<>(Waits.isAbout(subject) ? WaitStories.ofWaits(subject, run, causes) : List.of());
         if (claims.isEmpty()) {
             claims.addAll(ofEvidence(subject, verdict, run, causes));
         }
         if (!claims.isEmpty()) {
-            cause(claims.stream().mapToLong(Claim::atNanos).max().orElseThrow(), run, causes)
+            NeededFaults.cause(claims.stream().mapToLong(Claim::atNanos).max().orElseThrow(), run, causes)
                     .ifPresent(claims::add);
             boolean isTold = claims.stream()
                     .anyMatch(claim -> claim instanceof Conclusion.Outage
@@ -83,32 +83,6 @@ public final class Explanation {
         return List.copyOf(claims);
     }
 
-    /** Why an operation was answered no sooner, or not at all: the conclusion of its outage, or else what its node waited for. */
-    public static List<Path> ofWait(Operation operation, Dossier run) {
-        long untilNanos = Math.min(operation.returnedNanos(), run.trace().endNanos());
-        Dossier part = run.part(Verdict.invalid(
-                "", List.of(new Evidence(operation.id(), operation.invokedNanos(), ""))));
-        List<Claim> story = OutageStory.of(
-                new Waits.Wait(operation.client(), operation.invokedNanos(), untilNanos),
-                new StoryBuilder(part, Causes.UNKNOWN));
-        Stream<Path> awaited = Reasons.between(part.trace(), operation.invokedNanos(), untilNanos)
-                .stream()
-                .filter(reason -> reason.kind() == Reason.Kind.WAITS
-                        && reason.node().equals(operation.servedBy())
-                        && reason.party().equals(operation.client()))
-                .reduce((one, later) -> later)
-                .stream()
-                .map(reason -> Reasons.claim(reason, ""));
-        List<Path> seen = ((Conclusion.Outage) story.get(story.size() - 1)).seen();
-        return Stream.concat(
-                        seen.stream()
-                                .filter(path -> !operation.ok()
-                                        || path instanceof Path.Leaderless
-                                        || path instanceof Path.PutOff),
-                        awaited)
-                .filter(path -> !(path instanceof Path.Silent))
-                .toList();
-    }
 
     /** The first reason that no node gives in another run, if its node handled the same input at the same moment there. */
     public static Optional<Path> firstDifference(Trace run, Trace other) {
@@ -170,35 +144,7 @@ public final class Explanation {
                 && Wakings.possible(run);
     }
 
-    /** Without the ways that break the limit by another outage: one that was over before, or that begins late in the told one. */
-    private static Causes ofToldWaits(String subject, Dossier run, Causes all) {
-        if (all.ways().size() < 2) {
-            return all;
-        }
-        Dossier part = Waits.worstPart(subject, run);
-        StoryBuilder story = new StoryBuilder(part, all);
-        List<Causes.Way> told = Waits.longest(subject, part).stream()
-                .filter(wait -> wait.client() != null)
-                .flatMap(wait ->
-                        story.ways(wait.fromNanos(), wait.fromNanos() + wait.nanos() / 2).stream())
-                .toList();
-        List<Causes.Way> ways = all.ways().stream().filter(told::contains).toList();
-        return ways.isEmpty() || ways.equals(all.ways())
-                ? all
-                : new Causes(ways, false, all.effective(), all.planned());
-    }
 
-    /** Several outages may have a fault in common, which is told once. */
-    private static List<Claim> ofWaits(String subject, Dossier run, Causes causes) {
-        Dossier part = Waits.worstPart(subject, run);
-        return part.trace().events().isEmpty()
-                ? List.of()
-                : Waits.longest(subject, part).stream()
-                        .flatMap(wait ->
-                                OutageStory.of(wait, new StoryBuilder(part, causes)).stream())
-                        .distinct()
-                        .toList();
-    }
 
     private static List<Claim> ofEvidence(
             String subject, Verdict verdict, Dossier run, Causes causes) {
@@ -340,38 +286,6 @@ public final class Explanation {
                                 read.invokedNanos(), read, demanded, source, shards));
     }
 
-    /** Empty for a run that nothing disturbed. */
-    private static Optional<Claim> cause(long atNanos, Dossier run, Causes causes) {
-        List<FaultChanged> strikes =
-                run.timeline().faults().stream().map(Span::began).toList();
-        List<Conclusion.Cause.Way> ways = causes.ways().stream()
-                .map(way -> new Conclusion.Cause.Way(
-                        way.faults().stream()
-                                .flatMap(fault -> strikes.stream()
-                                        .filter(strike ->
-                                                causes.planned().applyAsInt(strike) == fault)
-                                        .limit(1))
-                                .toList(),
-                        way.clocks()))
-                .toList();
-        // Faults that strike after the story break the promise in another place.
-        List<Conclusion.Cause.Way> inTime = ways.stream()
-                .filter(way ->
-                        way.faults().stream().allMatch(strike -> strike.atNanos() <= atNanos))
-                .toList();
-        if (!inTime.isEmpty() && inTime.size() < ways.size()) {
-            return Optional.of(new Conclusion.Cause(atNanos, inTime, false));
-        }
-        boolean disturbed = strikes.stream()
-                        .anyMatch(strike -> strike.atNanos() <= atNanos
-                                && causes.effective().test(strike))
-                || ways.stream()
-                        .anyMatch(
-                                way -> !way.faults().isEmpty() || !way.clocks().isEmpty());
-        return disturbed
-                ? Optional.of(new Conclusion.Cause(atNanos, ways, causes.complete()))
-                : Optional.empty();
-    }
 
     /** Whether a remark is about a fault that the story has told already, or that had no effect. */
     private static boolean isAboutNeedlessFault(Claim remark, List<Claim> story, Causes causes) {

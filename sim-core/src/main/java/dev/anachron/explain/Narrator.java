@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.Operation;
@@ -30,6 +33,12 @@ public final class Narrator {
             text = new CopySentences(notation).of(copy);
         } else if (claim instanceof Path path) {
             text = new PathSentences(notation).of(path);
+        } else if (claim instanceof ConsensusClaim one) {
+            text = new ConsensusSentences(notation).of(one);
+        } else if (claim instanceof TransactionClaim one) {
+            text = new TransactionSentences(notation).of(one);
+        } else if (claim instanceof OutageClaim one) {
+            text = new OutageSentences(notation).of(one);
         } else {
             text = new ConclusionSentences(notation).of((Conclusion) claim);
         }
@@ -43,5 +52,23 @@ public final class Narrator {
     /** Claims about stretches of time as clauses, without their times and numbers. */
     public String clauses(List<Path> paths) {
         return new PathSentences(notation).clauses(paths);
+    }
+
+    /** What happened to whom in a story, as a clause. */
+    public Optional<String> outcome(List<Claim> story) {
+        return summaries().flatMap(one -> one.outcome(story).stream()).findFirst();
+    }
+
+    /** Why it happened, as a clause that can follow "because". */
+    public Optional<String> cause(List<Claim> story) {
+        return summaries().flatMap(one -> one.cause(story).stream()).findFirst();
+    }
+
+    private Stream<Summary> summaries() {
+        return Stream.of(
+                new TransactionSummary(notation),
+                new OutageSummary(notation),
+                new ConsensusSummary(notation),
+                new CopySummary(notation));
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.picture.view.story.StoryDiagram;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
@@ -97,6 +99,12 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
                 draw(records, keyEvents, involved, NARROW),
                 bare,
                 captions(panels));
+    }
+
+    /** This picture with a diagram in place of its lanes. */
+    public SummaryPicture with(StoryDiagram diagram) {
+        return new SummaryPicture(
+                Svg.render(diagram.wide()), Svg.render(diagram.narrow()), bare, List.of());
     }
 
     /** The parties on whose lanes something happens, found by a draft with all lanes. */

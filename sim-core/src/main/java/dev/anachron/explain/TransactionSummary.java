@@ -1,0 +1,17 @@
+package dev.anachron.explain;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Sums up a story about the statements, locks and commits of transactions. */
+record TransactionSummary(Notation say) implements Summary {
+    @Override
+    public Optional<String> outcome(List<Claim> story) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> cause(List<Claim> story) {
+        return Optional.empty();
+    }
+}
