@@ -76,47 +76,16 @@ public final class Explanation {
             boolean isTold = claims.stream()
                     .anyMatch(claim -> claim instanceof Conclusion.Outage
                             || claim instanceof Conclusion.Returned);
-            largest(verdict, run)
-                    .filter(remark -> !isTold && !isAboutNeedlessFault(remark, claims, causes))
+            LargestBreach.of(verdict, run)
+                    .filter(remark -> !isTold && !LargestBreach.isAboutNeedlessFault(remark, claims, causes))
                     .ifPresent(claims::add);
         }
         return List.copyOf(claims);
     }
 
 
-    /** The first reason that no node gives in another run, if its node handled the same input at the same moment there. */
-    public static Optional<Path> firstDifference(Trace run, Trace other) {
-        Set<String> theirs = other.reasons().stream()
-                .map(Reason::why)
-                .collect(Collectors.toCollection(TreeSet::new));
-        return run.reasons().stream()
-                .filter(reason -> !theirs.contains(reason.why()))
-                .findFirst()
-                .flatMap(reason -> input(reason, run)
-                        .filter(own -> input(reason, other)
-                                .filter(same -> same.atNanos() == own.atNanos())
-                                .isPresent())
-                        .map(own -> Reasons.claim(
-                                reason,
-                                own instanceof Delivered message
-                                                && message.from().equals(reason.party())
-                                        ? message.message().type()
-                                        : "")));
-    }
 
-    /** The refusal that nodes gave most often. */
-    public static Optional<Path.Refused> commonestRefusal(Trace trace) {
-        Reasons reasons = new Reasons();
-        trace.reasons().forEach(reason -> reasons.add(reason, ""));
-        return reasons.refusals().stream().findFirst();
-    }
 
-    private static Optional<Input> input(Reason reason, Trace trace) {
-        return trace.of(Input.class)
-                .filter(input -> input.number() == reason.cause())
-                .findFirst()
-                .filter(input -> input.process().equals(reason.node()));
-    }
 
     /** The first steps of the clients of a coordination service, whether or not a promise broke. */
     public static List<Claim> ofSessions(Dossier run) {
@@ -155,7 +124,7 @@ public final class Explanation {
             return ExceptionStory.of(
                     run.trace().aftermath().exceptions().get(0), new StoryBuilder(run, causes));
         }
-        List<Operation> blamed = blamed(verdict, run.history());
+        List<Operation> blamed = Proofs.operations(verdict, run.history());
         List<Noted> facts = verdict.evidence().stream()
                 .flatMap(piece -> Stream.ofNullable(piece.noted()))
                 .toList();
@@ -191,9 +160,9 @@ public final class Explanation {
         if (!ofLock.isEmpty()) {
             return ofLock;
         }
-        Optional<Operation> read = wrongRead(blamed, story.part);
+        Optional<Operation> read = Proofs.wrongRead(blamed, story.part);
         if (read.isPresent()) {
-            foreignMarker(read.get(), run).ifPresent(story::add);
+            ForeignMarkers.of(read.get(), run).ifPresent(story::add);
             return ReadStory.of(read.get(), blamed, story);
         }
         if (blamed.stream().anyMatch(one -> one.ok() && one.isRead() && one.servedBy() == null)) {
@@ -222,130 +191,22 @@ public final class Explanation {
                 : facts.isEmpty() ? List.of() : FactStory.of(facts, story);
     }
 
-    private static List<Operation> blamed(Verdict verdict, History history) {
-        return verdict.evidence().stream()
-                .filter(piece -> piece.operation() >= 0)
-                .flatMap(piece -> history.find(piece.operation()).stream())
-                .distinct()
-                .toList();
-    }
-
-    /**
-     * The latest read that missed something by the store's own order, or else the latest one. Without a leader, a read that
-     * missed nothing is right if its client's next change is blamed, too: the store put that change in the wrong place.
-     */
-    private static Optional<Operation> wrongRead(List<Operation> blamed, Dossier part) {
-        Predicate<Operation> missed = read -> (!read.version().equals(Version.NONE)
-                        || read.value().equals(Value.NIL))
-                && blamed.stream()
-                        .anyMatch(one -> one.ok()
-                                && one.precedes(read)
-                                && one.command().key().equals(read.command().key())
-                                && read.version().precedes(one.version()));
-        return blamed.stream()
-                .filter(one -> one.ok() && one.isRead() && one.servedBy() != null)
-                .max(Comparator.comparing(missed::test)
-                        .thenComparingLong(Operation::invokedNanos)
-                        .thenComparingInt(Operation::id))
-                .filter(read -> !WriteOrder.of(part).leaderless()
-                        || !CommitTimes.of(part).missed(read).isEmpty()
-                        || ObservedStaleness.firstMissed(read, part).isPresent()
-                        || blamed.stream()
-                                .noneMatch(one -> one.ok()
-                                        && !one.isRead()
-                                        && one.client().equals(read.client())
-                                        && read.precedes(one)));
-    }
-
-    /** A client that keeps one marker for all shards demands a place in the log of another shard. */
-    private static Optional<Claim> foreignMarker(Operation read, Dossier run) {
-        Shards shards = run.trace().shards();
-        Version demanded = !shards.divided()
-                ? Version.NONE
-                : run.trace()
-                        .of(Sent.class)
-                        .filter(sent -> sent.atNanos() >= read.invokedNanos()
-                                && sent.from().equals(read.client()))
-                        .findFirst()
-                        .map(sent -> sent.message() instanceof Request request
-                                ? request.atLeast()
-                                : Version.NONE)
-                        .orElse(Version.NONE);
-        List<Operation> sources = run.history().operations().stream()
-                .filter(one -> one.ok() && one.client().equals(read.client()) && one.precedes(read))
-                .filter(one -> !demanded.equals(Version.NONE)
-                        && demanded.equals(one.isRead() ? one.position() : one.version()))
-                .toList();
-        return sources.stream()
-                        .anyMatch(one -> shards.of(one.command().key())
-                                .equals(shards.of(read.command().key())))
-                ? Optional.empty()
-                : sources.stream()
-                        .reduce((one, later) -> later)
-                        .map(source -> new Step.ForeignMarker(
-                                read.invokedNanos(), read, demanded, source, shards));
-    }
 
 
-    /** Whether a remark is about a fault that the story has told already, or that had no effect. */
-    private static boolean isAboutNeedlessFault(Claim remark, List<Claim> story, Causes causes) {
-        return remark instanceof Conclusion.LostDuring most
-                && (!causes.effective().test(most.strike())
-                        || story.contains(new Step.Fault(most.atNanos(), most.strike())));
-    }
 
-    /** The largest breach of a promise, when the story is about another one. */
+
+
+
+
     public static Optional<Claim> largest(Verdict verdict, Dossier run) {
-        if (IsolationChecker.judges(run.history())) {
-            return Optional.empty();
-        } else if (verdict.largest().size() == 2) {
-            Operation read = run.history().operation(verdict.largest().get(1).operation());
-            return Optional.of(new Conclusion.Furthest(
-                    read.invokedNanos(),
-                    read,
-                    run.history().operation(verdict.largest().get(0).operation())));
-        }
-        List<Operation> blamed = blamed(verdict, run.history());
-        Optional<Operation> told = wrongRead(blamed, run.part(verdict));
-        if (told.isEmpty()) {
-            return blamed.stream().anyMatch(Durability.lost(run)::contains)
-                    ? mostLost(run)
-                    : Optional.empty();
-        }
-        List<ReadStaleness> stale =
-                Staleness.of(run).stream().filter(ReadStaleness::stale).toList();
-        return stale.stream()
-                .max(Comparator.comparingLong(ReadStaleness::staleNanos))
-                .filter(oldest -> stale.size() > 1 && !oldest.read().equals(told.get()))
-                .map(oldest -> new Conclusion.Stalest(
-                        oldest.read().invokedNanos(),
-                        oldest.read(),
-                        oldest.staleNanos(),
-                        stale.size()));
+        return LargestBreach.of(verdict, run);
     }
 
-    /** The fault during which most writes were lost, if they were lost at least twice as often then as at other times. */
-    private static Optional<Claim> mostLost(Dossier run) {
-        List<Operation> lost = Durability.lost(run);
-        List<Operation> all = run.history().operations().stream()
-                .filter(one -> one.ok() && !one.isRead())
-                .toList();
-        Conclusion.LostDuring most = null;
-        for (Span<FaultChanged> strike : run.timeline().faults()) {
-            Predicate<Operation> within = one -> one.returnedNanos() >= strike.fromNanos()
-                    && one.returnedNanos() <= strike.toNanos();
-            long count = lost.stream().filter(within).count();
-            long others = all.stream().filter(within).count();
-            if (strike.ended() != null
-                    && !strike.began().description().sentence().isEmpty()
-                    && count > 1
-                    && 2 * count > lost.size()
-                    && count * (all.size() - others) >= 2 * (lost.size() - count) * others
-                    && (most == null || count > most.count())) {
-                most = new Conclusion.LostDuring(
-                        strike.fromNanos(), strike.began(), strike.toNanos(), count, lost.size());
-            }
-        }
-        return Optional.ofNullable(most);
+    public static Optional<Path> firstDifference(Trace run, Trace other) {
+        return Safeguards.firstDifference(run, other);
+    }
+
+    public static Optional<Path.Refused> commonestRefusal(Trace trace) {
+        return Safeguards.commonestRefusal(trace);
     }
 }
