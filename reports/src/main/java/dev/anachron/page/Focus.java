@@ -73,16 +73,29 @@ record Focus(
                 .filter(Findings::isProven)
                 .or(() -> counted(judged, subject))
                 .or(() -> graver(judged, subject))
-                .or(judged::mostTelling)
-                .map(finding -> of(finding, judged));
+                .or(() -> exceeded(judged, subject))
+.or(judged::mostTelling)
+.map(finding -> of(finding, judged));
+    }
+
+    /** Whether the scenario or the command is about the main violation. */
+    private static boolean isAboutMain(Judged judged) {
+        return judged.blame() != null || judged.mostTelling()
+                .filter(finding -> !judged.met() || judged.expectsBroken(finding.checker()))
+                .isPresent();
+    }
+
+    /** The limit that the question is about, if it is exceeded and has a story. */
+    private static Optional<Finding> exceeded(Judged judged, Subject subject) {
+        return judged.limits().stream()
+                .filter(limit -> limit.checker().equals(subject.name()))
+                .filter(limit -> !isAboutMain(judged) && judged.hasStory(limit))
+                .findFirst();
     }
 
     /** The violation that the variant's card warns of, unless the scenario is about another one. */
     private static Optional<Finding> graver(Judged judged, Subject subject) {
-        boolean meant = judged.mostTelling()
-                .filter(finding -> !judged.met() || judged.expectsBroken(finding.checker()))
-                .isPresent();
-        return meant || judged.blame() != null
+        return isAboutMain(judged)
                 ? Optional.empty()
                 : Harm.besides(judged, subject.name())
                         .filter(Harm::isGrave)
@@ -165,11 +178,9 @@ record Focus(
                 .orElse(null);
     }
 
-    /** The steps of the story. Those of a counted error are its evidence, unless a story follows such an error. */
+    /** The steps of the story; the evidence if there is none. */
     List<Evidence> steps(Judged judged) {
-        boolean counted =
-                Phrases.counts(finding.checker()) && !finding.checker().equals(ReturnedItems.NAME);
-        List<Evidence> steps = counted ? List.of() : judged.story(finding);
+        List<Evidence> steps = judged.story(finding);
         return steps.isEmpty() ? finding.verdict().evidence() : steps;
     }
 

@@ -1,5 +1,9 @@
 package dev.anachron.page;
 
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Narrator;
+
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
@@ -85,6 +89,15 @@ public record Reply(String word, List<Part> parts, String more) {
      * One sentence for each result, with the variants that had it. Variants with errors come first.
      */
     private static Reply derived(Report report, Subject subject) {
+        ReportSummary summary = new ReportSummary(report);
+        Judged main = summary.mainVariant();
+        List<Claim> story = summary.story(main).map(one -> main.claims(one.finding())).orElse(List.of());
+        Narrator narrator = new Narrator(main.dossier());
+        Optional<String> outcome = narrator.outcome(story);
+        if (outcome.isPresent()) {
+            String cause = narrator.cause(story).map(clause -> ", because " + clause).orElse("");
+            return new Reply("", List.of(new Part(outcome.get() + cause + ".", "")), "");
+        }
         Map<String, Group> groups = new LinkedHashMap<>();
         for (Judged judged : report.variants()) {
             VariantHeadline mark = VariantHeadline.of(judged, subject, report);

@@ -60,6 +60,6 @@ public final class ReportSummary {
 
     /** An expectation such as "latency above 0 ms" counts as a broken limit, but there is nothing to tell. */
     private static boolean isNumberWithoutStory(Finding finding, Judged judged) {
-        return judged.limits().contains(finding) && !judged.unanswered().contains(finding);
+        return judged.limits().contains(finding) && !judged.hasStory(finding);
     }
 }

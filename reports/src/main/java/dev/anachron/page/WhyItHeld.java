@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.explain.Safeguards;
+
 import dev.anachron.explain.WaitStories;
 
 import dev.anachron.base.Counts;
@@ -7,7 +9,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.explain.Exchange;
-import dev.anachron.explain.Explanation;
+
 import dev.anachron.explain.Narrator;
 import dev.anachron.explain.Path;
 import dev.anachron.history.Operation;
@@ -78,14 +80,14 @@ final class WhyItHeld {
             return Why.NONE;
         }
         if (reference != null) {
-            Explanation.firstDifference(
+            Safeguards.firstDifference(
                             judged.run().trace(), reference.judged().run().trace())
                     .ifPresent(path -> tell(
                             "Unlike in ‘" + reference.judged().variant().name() + "’, ", path));
         }
         examples().forEach(this::tell);
         if (steps.isEmpty()) {
-            Explanation.commonestRefusal(judged.run().trace()).ifPresent(path -> tell("", path));
+            Safeguards.commonestRefusal(judged.run().trace()).ifPresent(path -> tell("", path));
         }
         steps.sort(Comparator.comparingLong(Step::atNanos));
         Set<String> said = new TreeSet<>();

@@ -1,5 +1,11 @@
 package dev.anachron.report;
 
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.anachron.check.Dossier.Question;
+
+import dev.anachron.explain.LargestBreach;
+
 import dev.anachron.base.Command;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
@@ -60,6 +66,11 @@ public record Judged(
             "linearizable", "monotonic-reads", "durability", "mutual-exclusion", NoExceptions.NAME);
 
     private static final String DURABILITY = "durability";
+
+    /** The stories that were found so far, since answer, picture and transcript all ask for the same ones. */
+    private static final Question<Map<StoryKey, List<Claim>>> STORIES = run -> new ConcurrentHashMap<>();
+
+    private record StoryKey(String subject, Verdict verdict, @Nullable Causes causes) {}
 
     /** A result without blame, odds and needs. */
     public Judged(
@@ -173,22 +184,24 @@ public record Judged(
                 .findFirst();
     }
 
-    /** Those of {@link #limits} with a story: missing, late or empty answers, and answers older than an expectation allows. */
+    /** Those of {@link #limits} with a story. An expected number has none if a broken promise explains the run. */
     public List<Finding> unanswered() {
+        boolean told = findings.stream().anyMatch(this::explains);
         return limits().stream()
-                .filter(finding -> isEmpty(finding)
-                        || (isUnmet(finding) && !proof(finding).isEmpty())
-                        || (Waits.isAbout(finding.checker())
-                                && (Waits.hasStory(finding.checker(), dossier)
-                                        || (isUnmet(finding)
-                                                && !run.trace().events().isEmpty()
-                                                && Waits.longestNanos(finding.checker(), dossier)
-                                                        > 0))))
+                .filter(finding -> isAlwaysTold(finding)
+                        || ((isUnmet(finding) || !told) && hasStory(finding)))
                 .toList();
     }
 
-    private static boolean isEmpty(Finding finding) {
-        return finding.checker().equals(EmptyReads.NAME);
+    private boolean isAlwaysTold(Finding limit) {
+        return limit.checker().equals(EmptyReads.NAME)
+                || (isUnmet(limit) && !proof(limit).isEmpty())
+                || (Waits.isAbout(limit.checker()) && Waits.hasStory(limit.checker(), dossier));
+    }
+
+    /** Whether the trace shows how the finding came about. */
+    public boolean hasStory(Finding finding) {
+        return !run.trace().events().isEmpty() && !claims(finding).isEmpty();
     }
 
     /** Whether the variant expects the promise to hold. */
@@ -224,7 +237,7 @@ public record Judged(
     /** The greatest violation of the promise, if the story is about the first one. */
     public Optional<Verdict.Evidence> largest(Finding finding) {
         return explains(finding)
-                ? Explanation.largest(finding.verdict(), dossier)
+                ? LargestBreach.of(finding.verdict(), dossier)
                         .map(new Narrator(dossier)::sentence)
                 : Optional.empty();
     }
@@ -251,7 +264,9 @@ public record Judged(
 
     /** The story as data. */
     public List<Claim> claims(Finding finding) {
-        return Explanation.of(finding.checker(), finding.verdict(), dossier, causes(finding));
+        return dossier.answer(STORIES).computeIfAbsent(
+                new StoryKey(finding.checker(), finding.verdict(), needs.get(finding.checker())),
+                key -> Explanation.of(key.subject(), key.verdict(), dossier, causes(finding)));
     }
 
     public boolean met() {
