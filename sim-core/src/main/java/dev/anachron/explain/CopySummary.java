@@ -1,17 +1,90 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Command;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.history.Operation;
 import java.util.Optional;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
 
 /** Sums up a story about copies of a change. */
 record CopySummary(Notation say) implements Summary {
+
     @Override
     public Optional<String> outcome(List<Claim> story) {
-        return Optional.empty();
+        return new Claims(story).first(Conclusion.class).map(this::outcome);
     }
 
     @Override
     public Optional<String> cause(List<Claim> story) {
-        return Optional.empty();
+        if (outcome(story).isEmpty()) {
+            return Optional.empty();
+        }
+        Claims claims = new Claims(story);
+        CopyFaultSummary faults = new CopyFaultSummary(say, claims);
+        return new ReplicationSummary(say, claims, faults).cause().map(faults::afterOthers);
+    }
+
+    private @Nullable String outcome(Conclusion conclusion) {
+        if (conclusion instanceof Conclusion.Stale stale) {
+            return stale(stale, stale.operation());
+        } else if (conclusion instanceof Conclusion.WentBack back) {
+            return wentBack(back, back.operation(), back.before());
+        } else if (conclusion instanceof Conclusion.Lost lost) {
+            return lost.change().operation() == null
+                    ? "a new leader lacked an entry that had been committed"
+                    : say.own(lost.change()) + " was acknowledged and then lost";
+        } else if (conclusion instanceof Conclusion.Apart apart) {
+            return say.own(apart.other()) + " and " + say.own(apart.operation())
+                    + " were each answered as if the other had not happened";
+        } else if (conclusion instanceof Conclusion.Returned returned) {
+            return returned.item().text() + " came back after "
+                    + say.name(returned.removal().client()) + " had removed it";
+        } else if (conclusion instanceof Conclusion.DoneAgain again) {
+            return "one request took effect " + Notation.times(again.count());
+        } else if (conclusion instanceof Conclusion.Unwritten unwritten) {
+            return got(unwritten.operation(), null) + ", which no client had written";
+        } else if (conclusion instanceof Conclusion.Altered altered) {
+            return got(altered.operation(), null);
+        } else if (conclusion instanceof Conclusion.Unexplained odd) {
+            return got(odd.operation(), odd.item())
+                    + (odd.operation().value() instanceof Value.Siblings
+                            ? ", several values at once"
+                            : ", which does not fit the other answers");
+        }
+        return null;
+    }
+
+    private String stale(Conclusion.Stale stale, Operation answer) {
+        Command missed = stale.change().command();
+        return got(answer, missed == null ? null : MissedChange.item(missed)) + " although "
+                + (missed == null ? "a newer value" : say.own(stale.change())) + " had been "
+                + (stale.acknowledged() ? "acknowledged " : "committed ")
+                + SimTime.length(answer.invokedNanos() - stale.sinceNanos()) + " earlier";
+    }
+
+    private String wentBack(Conclusion.WentBack back, Operation read, Operation before) {
+        Value item = back.item();
+        String after = before.client().equals(read.client())
+                ? " after having "
+                : " after " + say.name(before.client()) + " had ";
+        if (item != null) {
+            return say.name(read.client()) + " did not find " + item.text() + after + "read it";
+        }
+        return got(read, null) + after
+                + (before.value().equals(Value.NIL)
+                        ? "found no value"
+                        : "read " + (back.older() ? "the newer " : "") + Notation.answer(before, null));
+    }
+
+    private String got(Operation answer, @Nullable Value item) {
+        if (!answer.isRead()) {
+            return say.own(answer) + " returned " + Value.brief(answer.value());
+        }
+        return say.name(answer.client())
+                + (answer.value().equals(Value.NIL)
+                        ? " found no value of " + answer.command().key()
+                        : " read " + Notation.answer(answer, item));
     }
 }

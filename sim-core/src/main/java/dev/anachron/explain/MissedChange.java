@@ -204,7 +204,7 @@ record MissedChange(@Nullable Change change, @Nullable Value item, Conclusion co
                 .findFirst();
     }
 
-    private static @Nullable Value item(Command command) {
+    static @Nullable Value item(Command command) {
         return command instanceof Command.Insert insert
                 ? insert.item()
                 : command instanceof Command.Remove remove ? remove.item() : null;

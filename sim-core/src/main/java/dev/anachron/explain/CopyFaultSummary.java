@@ -1,0 +1,122 @@
+package dev.anachron.explain;
+
+import java.util.Comparator;
+import dev.anachron.base.Enumerations;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.FaultType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.Set;
+import dev.anachron.base.SimTime;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+
+/** Words the faults within the cause of one story, so that each needed fault is named once. */
+final class CopyFaultSummary {
+
+    private static final int FAULTS_AT_MOST = 3;
+
+    private final Notation say;
+    private final Claims story;
+    private final Set<FaultType> named = new TreeSet<>();
+
+    CopyFaultSummary(Notation say, Claims story) {
+        this.say = say;
+        this.story = story;
+    }
+
+    /** Notes that the cause names this kind of fault in its own words. */
+    void mention(FaultType type) {
+        named.add(type);
+    }
+
+    boolean needs(FaultType type) {
+        return way().stream()
+                .flatMap(way -> way.faults().stream())
+                .anyMatch(strike -> strike.description().type() == type);
+    }
+
+    /** Of several ways, one whose fault the cause has named. */
+    private Optional<Conclusion.Cause.Way> way() {
+        List<Conclusion.Cause.Way> ways =
+                story.first(Conclusion.Cause.class).map(Conclusion.Cause::ways).orElse(List.of());
+        return ways.stream()
+                .filter(way -> ways.size() == 1 || way.faults().stream().anyMatch(this::isNamed))
+                .findFirst();
+    }
+
+    private boolean isNamed(FaultChanged strike) {
+        return named.contains(strike.description().type());
+    }
+
+    /** The mechanism, after the needed faults that it does not name. */
+    String afterOthers(String mechanism) {
+        List<String> others = way().stream()
+                .flatMap(way -> Stream.concat(
+                        way.faults().stream().filter(one -> !isNamed(one)).map(this::fault),
+                        way.clocks().stream()
+                                .filter(node -> !named.contains(FaultType.CLOCK))
+                                .map(node -> "a clock error of " + say.name(node))))
+                .distinct()
+                .toList();
+        if (others.isEmpty()) {
+            return mechanism;
+        }
+        return "after "
+                + (others.size() > FAULTS_AT_MOST ? "several faults" : Enumerations.all(others))
+                + ", " + mechanism;
+    }
+
+    private String fault(FaultChanged strike) {
+        return "the " + strike.description().type().noun()
+                + story.all(Step.Processes.class)
+                        .filter(some -> some.fault() == strike.fault() && some.nodes().size() == 1
+                                && some.atNanos() == strike.atNanos())
+                        .findFirst()
+                        .map(some -> " of " + say.names(some.nodes()))
+                        .orElse("");
+    }
+
+    /** What kept messages from arriving in time, in brackets; empty if the story has nothing. */
+    String obstacle() {
+        return messages().map(clause -> " (" + clause + ")").orElse("");
+    }
+
+    /** The same as a clause. */
+    Optional<String> messages() {
+        return story.all(Path.Messages.class)
+                .filter(some -> some.end() != Path.End.IGNORED && some.end() != Path.End.GIVEN_UP)
+                .min(Comparator.comparing((Path.Messages some) -> some.fault() == null)
+                        .thenComparing(some -> !isNeeded(some.fault())))
+                .map(this::messages);
+    }
+
+    private boolean isNeeded(@Nullable FaultChanged strike) {
+        return strike != null && needs(strike.description().type());
+    }
+
+    private String messages(Path.Messages some) {
+        FaultChanged fault = some.fault();
+        String to = say.names(some.to());
+        if (fault != null) {
+            mention(fault.description().type());
+            if (fault.description().type() == FaultType.PARTITION) {
+                return "a partition had cut " + to + " off from " + say.names(some.by());
+            }
+        }
+        String noun = some.purpose() == Path.Purpose.ANSWER ? "answer" : "message";
+        String what = (some.count() == 1 ? "the " + noun : noun + "s") + " from "
+                + say.names(some.by()) + " to " + to;
+        String were = what + Notation.were(some.count());
+        return switch (some.end()) {
+            case RECEIVER_DOWN -> to + " had been down";
+            case RECEIVER_PAUSED -> to + " had been paused";
+            case LOST, QUEUE_FULL -> were + " lost";
+            case HELD -> were + " held back";
+            default -> some.tookNanos() > 0
+                    ? what + " took " + SimTime.length(some.tookNanos())
+                    : were + " still under way";
+        };
+    }
+}

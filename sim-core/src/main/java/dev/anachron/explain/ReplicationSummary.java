@@ -1,0 +1,159 @@
+package dev.anachron.explain;
+
+import dev.anachron.base.Command;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.Optional;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.check.invariant.Roles;
+import java.util.stream.Stream;
+
+/** The cause of a story in which a change did not reach a node, or a node lost it. */
+record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
+
+    /** The first mechanism that the story has; a loss explains more than the lack that follows it. */
+    Optional<String> cause() {
+        return story.first(Step.Unaware.class).map(this::unaware)
+                .or(this::rivals)
+                .or(this::restart)
+                .or(() -> story.first(Copy.ElectedWithout.class).map(this::failover))
+                .or(() -> story.first(Copy.Gone.class).map(this::gone))
+                .or(() -> story.first(Copy.InPlace.class).map(this::inPlace))
+                .or(() -> story.first(Step.ForeignMarker.class).map(this::marker))
+                .or(() -> story.first(Copy.Behind.class).map(this::behind))
+                .or(() -> story.first(Copy.Lacked.class).map(this::lacked))
+                .or(faults::messages)
+                .or(this::source);
+    }
+
+    private String unaware(Step.Unaware unaware) {
+        String node = say.name(unaware.own().node());
+        String successor = say.name(unaware.later().node());
+        return faults.messages().map(clause -> clause + ", and ").orElse("") + node
+                + ", unaware of the new " + role(unaware.later()) + " " + successor + ", still "
+                + (story.has(Conclusion.Lost.class) ? "accepted writes" : "answered" + from());
+    }
+
+    private static String role(Noted noted) {
+        return ((Fact.Role) noted.fact()).role();
+    }
+
+    private Stream<Noted> elections() {
+        return story.all(Step.Stated.class).map(Step.Stated::noted).filter(noted -> Roles.leads(noted.fact()));
+    }
+
+    private Optional<String> rivals() {
+        return elections()
+                .flatMap(one -> elections()
+                        .filter(other -> other.fact().equals(one.fact()) && !other.node().equals(one.node()))
+                        .map(other -> say.names(List.of(one.node(), other.node())) + " both became "
+                                + role(one) + " in the same " + say.era() + faults.obstacle()))
+                .findFirst();
+    }
+
+    private Optional<String> restart() {
+        List<NodeId> nodes = story.all(Copy.Gone.class)
+                .filter(gone -> gone.event() instanceof ProcessChanged)
+                .map(Copy.Gone::nodes)
+                .reduce(List.of(), Tally::union);
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        String disks = (nodes.size() == 1 ? "the disk of " : "the disks of ") + say.names(nodes);
+        String then = story.first(Copy.ElectedWithout.class).map(one -> ", and " + tookOver(one)).orElse("");
+        if (faults.needs(FaultType.POWER_CUT) && !faults.needs(FaultType.DISK)) {
+            faults.mention(FaultType.POWER_CUT);
+            return Optional.of("the write had not yet been synced to " + disks + " when the power failed" + then);
+        }
+        return Optional.of("the write was not on " + disks + then);
+    }
+
+    private String failover(Copy.ElectedWithout without) {
+        return acknowledged()
+                .map(early -> early + ", and " + tookOver(without))
+                .orElseGet(() -> say.name(without.node()) + " took over with a log that lacked the write"
+                        + faults.obstacle());
+    }
+
+    private Optional<String> acknowledged() {
+        return story.all(Copy.Holders.class)
+                .filter(then -> !then.with().isEmpty()
+                        && story.all(Step.Acknowledged.class).anyMatch(told -> told.atNanos() == then.atNanos()))
+                .findFirst()
+                .map(then -> "the write was acknowledged when "
+                        + (then.with().size() == 1 || !then.without().isEmpty() ? "only " : "")
+                        + say.names(then.with()) + " had it" + faults.obstacle());
+    }
+
+    private String tookOver(Copy.ElectedWithout without) {
+        return say.name(without.node()) + " took over without it";
+    }
+
+    private String gone(Copy.Gone gone) {
+        String nodes = say.names(gone.nodes());
+        if (!(gone.event() instanceof Noted noted && noted.fact() instanceof Fact.Stored)) {
+            return nodes + " removed the write from the log"
+                    + (story.has(Step.Outdated.class) ? " on an outdated message" : faults.obstacle());
+        }
+        return gone.change().command() instanceof Command.Delete
+                ? nodes + " forgot the deletion, while an older copy survived" + faults.obstacle()
+                : nodes + " dropped the write" + faults.obstacle();
+    }
+
+    private String inPlace(Copy.InPlace other) {
+        return say.name(other.noted().node()) + " committed another entry at the same place of the log"
+                + faults.obstacle();
+    }
+
+    private String marker(Step.ForeignMarker marker) {
+        return say.name(marker.operation().client())
+                + " demanded a position in the log of another shard, which did not make the replica catch up";
+    }
+
+    private String behind(Copy.Behind behind) {
+        String node = elections()
+                        .filter(noted -> noted.node().equals(behind.node())
+                                && ((Fact.Role) noted.fact()).epoch() > behind.change().version().epoch())
+                        .findFirst()
+                        .map(noted -> "the new " + role(noted) + " ")
+                        .orElse("the replica ")
+                + say.name(behind.node());
+        return node + " answered before it had "
+                + (behind.logged() ? "executed the write, which was already in its log" : "the write")
+                + faults.obstacle();
+    }
+
+    private String lacked(Copy.Lacked lacked) {
+        if (story.has(Conclusion.Apart.class)) {
+            return say.names(story.all(Copy.Lacked.class).map(Copy.Lacked::node).distinct().toList())
+                    + " accepted each write without having the other one" + faults.obstacle();
+        }
+        String node = say.name(lacked.node());
+        return story.all(Copy.Older.class)
+                        .filter(older -> older.node().equals(lacked.node()))
+                        .flatMap(older -> Stream.ofNullable(older.from()))
+                        .findFirst()
+                        .map(from -> node + " stored an old copy from " + say.name(from) + " after the write")
+                        .orElseGet(() -> node + " did not have the write" + faults.obstacle())
+                + " and answered" + (from().isEmpty() ? " without it" : from());
+    }
+
+    private Optional<String> source() {
+        return story.first(Step.Answered.class)
+                .filter(answered -> !from().isEmpty()
+                        && (story.has(Conclusion.Stale.class) || story.has(Conclusion.WentBack.class)))
+                .map(answered -> say.name(answered.server()) + " answered" + from());
+    }
+
+    /** The node's own account of its answer; empty if it gives none. */
+    private String from() {
+        return story.first(Step.Answered.class)
+                .map(Step.Answered::served)
+                .filter(served -> served.heard().isEmpty())
+                .map(served -> " from " + served.how().prose())
+                .orElse("");
+    }
+}
