@@ -1,5 +1,8 @@
 package dev.anachron.page;
 
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.view.Slide;
+
 import dev.anachron.explain.Claim;
 import dev.anachron.report.Judged;
 import java.util.List;
@@ -12,8 +15,20 @@ import dev.anachron.picture.view.summary.SummaryPicture;
 import dev.anachron.player.Recording;
 
 /** Chooses the picture of the first screen. */
-final class FirstPicture {
+public final class FirstPicture {
     private FirstPicture() {}
+
+    /** Whether a page has a picture for its slide. */
+    public static boolean isIn(PageView page) {
+        return !page.shown().glance().drawing().equals(Drawing.NONE);
+    }
+
+    /** The question of a page with its answer and picture. */
+    public static Slide slide(PageView page) {
+        VariantView shown = page.shown();
+        String variant = page.variants().size() > 1 ? ", variant ‘" + shown.row().name() + "’" : "";
+        return new Slide(page.question(), page.answer(), shown.glance().drawing(), "Anachron · " + page.imprint().source() + variant);
+    }
 
     static SummaryPicture of(Judged judged, Recording recording, @Nullable Focus focus, VariantView.Why told, Subject subject, VariantHeadline mark) {
         PictureSubject plot = Focus.plot(judged, focus, told, subject, mark);

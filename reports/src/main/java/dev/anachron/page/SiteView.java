@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.base.Counts;
+
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Png;
@@ -38,10 +40,14 @@ public record SiteView(
     /** The file of the index. */
     public static final String INDEX = "index.html";
 
+    /** Stands for "12 lessons" in the name of a course, since a site may have only some of them. */
+    private static final String LESSONS = "{lessons}";
+
     /** How much scenarios ask of their readers, the least first. */
     private static final List<String> LEVELS = List.of("first", "second", "advanced");
 
     public SiteView {
+        course = course.replace(LESSONS, Counts.of(lessons(chapters), "lesson"));
         chapters = List.copyOf(chapters);
         advice = List.copyOf(advice);
         sayings = List.copyOf(sayings);
@@ -305,6 +311,10 @@ public record SiteView(
     }
 
     public int lessons() {
+        return lessons(chapters);
+    }
+
+    private static int lessons(List<Chapter> chapters) {
         return chapters.stream().mapToInt(chapter -> chapter.steps().size()).sum();
     }
 }

@@ -21,9 +21,23 @@ public record Drawing(
         List<Mark> marks,
         List<Text> texts,
         List<String> omitted) {
+    /** No picture. */
+    public static final Drawing NONE =
+            new Drawing(new Style.Classes(""), 0, 0, "", "", List.of(), List.of(), List.of());
+
     public Drawing {
         marks = List.copyOf(marks);
         texts = List.copyOf(texts);
         omitted = List.copyOf(omitted);
+    }
+
+    /** A drawing of the same size with other content. */
+    public Drawing with(List<Mark> otherMarks, List<Text> otherTexts) {
+        return new Drawing(classes, width, height, title, description, otherMarks, otherTexts, omitted);
+    }
+
+    /** For a page, which has its own heading. */
+    public Drawing untitled() {
+        return new Drawing(classes, width, height, "", description, marks, texts, omitted);
     }
 }

@@ -21,6 +21,9 @@ public final class Palette {
             case FAILED, SEVENTH -> 0xC3CAD2;
             case DOWN, SIXTH -> 0x868E97;
             case INDETERMINATE, THIRD -> 0x7B52AB;
+            case PAPER -> 0xFFFFFF;
+            case PANEL -> 0xF3F5F7;
+            case GRID -> 0xDFE3E8;
             case SECOND -> 0x009E73;
             case FOURTH -> 0xCC79A7;
             case FIFTH -> 0x999933;
@@ -42,6 +45,9 @@ public final class Palette {
             case WRITE -> "chart-write";
             case PLAIN -> "write";
             case FAINT, OUTVOTED -> "read";
+            case PAPER -> "paper";
+            case PANEL -> "card";
+            case GRID -> "line";
             default -> "";
         };
         return name.isEmpty() ? hex(role) : "var(--" + name + ", " + hex(role) + ")";

@@ -11,6 +11,7 @@ public enum Pen {
     PALE(0, 0.24, 0, 0),
     OUTLINE(2, 1, 0, 0),
     THICK(2.5, 1, 0, 0),
+    HEAVY(4, 1, 0, 0),
     DASHED(2.5, 1, 7, 5),
     THIN(1, 1, 0, 0),
     DOTTED(1, 1, 3, 3);

@@ -32,6 +32,12 @@ public enum Role {
     PLAIN,
     /** A detail in light grey. */
     FAINT,
+    /** The background, and letters on a dark mark. */
+    PAPER,
+    /** The background of a panel. */
+    PANEL,
+    /** A line of a grid or a table. */
+    GRID,
     /** The first of several things that differ only in their number. */
     FIRST,
     SECOND,

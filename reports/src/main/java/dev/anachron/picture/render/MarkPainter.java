@@ -1,5 +1,7 @@
 package dev.anachron.picture.render;
 
+import java.awt.geom.CubicCurve2D;
+
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Palette;
 import dev.anachron.picture.model.Pen;
@@ -79,10 +81,24 @@ final class MarkPainter {
             dots.places()
                     .forEach(at -> shapes.add(AffineTransform.getTranslateInstance(at.x(), at.y())
                             .createTransformedShape(dot)));
-        } else {
-            throw new IllegalArgumentException("no chart has this outside its plot: " + mark);
+        } else if (mark instanceof Mark.Polyline line) {
+            shapes.add(path(line));
+        } else if (mark instanceof Mark.Curve curve) {
+            shapes.add(new CubicCurve2D.Double(
+                    curve.from().x(), curve.from().y(), curve.first().x(), curve.first().y(),
+                    curve.second().x(), curve.second().y(), curve.to().x(), curve.to().y()));
         }
         return shapes;
+    }
+
+    private static Path2D path(Mark.Polyline line) {
+        Path2D path = new Path2D.Double();
+        line.places().stream().limit(1).forEach(at -> path.moveTo(at.x(), at.y()));
+        line.places().stream().skip(1).forEach(at -> path.lineTo(at.x(), at.y()));
+        if (line.closed() && !line.places().isEmpty()) {
+            path.closePath();
+        }
+        return path;
     }
 
     /** A dot around the origin. */

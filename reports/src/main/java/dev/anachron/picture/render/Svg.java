@@ -1,5 +1,7 @@
 package dev.anachron.picture.render;
 
+import java.util.function.Function;
+
 import dev.anachron.base.Digits;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
@@ -23,8 +25,11 @@ public final class Svg {
     private final StringBuilder out = new StringBuilder();
     private final String id;
 
-    private Svg(String id) {
+    private final Function<Role, String> colours;
+
+    private Svg(String id, Function<Role, String> colours) {
         this.id = escaped(id);
+        this.colours = colours;
     }
 
     /** An {@code svg} element of a drawing without title and plot, which needs no ids. */
@@ -38,11 +43,19 @@ public final class Svg {
      * @param idPrefix makes the ids inside it unique in the page
      */
     public static String render(Drawing drawing, String idPrefix) {
-        Svg svg = new Svg(idPrefix);
-        svg.open(drawing);
-        drawing.marks().forEach(svg::mark);
-        drawing.texts().forEach(svg::text);
-        return svg.out.append("</svg>").toString();
+        return new Svg(idPrefix, Palette::css).element(drawing);
+    }
+
+    /** A file with plain colours, since programs for slides do not know the variables of CSS. */
+    public static String file(Drawing drawing, String idPrefix) {
+        return new Svg(idPrefix, Palette::hex).element(drawing);
+    }
+
+    private String element(Drawing drawing) {
+        open(drawing);
+        drawing.marks().forEach(this::mark);
+        drawing.texts().forEach(this::text);
+        return out.append("</svg>").toString();
     }
 
     private void open(Drawing drawing) {
@@ -61,6 +74,9 @@ public final class Svg {
         }
         if (drawing.title().isEmpty()) {
             attribute("aria-label", escaped(drawing.description()));
+            if (drawing.texts().stream().anyMatch(text -> text.lettering().style() instanceof Style.Paint)) {
+                attribute("fill", "currentColor");
+            }
             out.append('>');
             return;
         }
@@ -106,7 +122,7 @@ public final class Svg {
             return;
         }
         if (mark.style() instanceof Style.Paint paint && paint.pen() == Pen.PALE) {
-            out.append("<path fill=\"var(--paper, #fff)\" d=\"" + data + "\"/>");
+            out.append("<path fill=\"" + colours.apply(Role.PAPER) + "\" d=\"" + data + "\"/>");
         }
         out.append("<path");
         style(mark.style());
@@ -134,12 +150,12 @@ public final class Svg {
 
     private void paint(Role role, Pen pen) {
         attribute("class", "role-" + role.text());
-        attribute("fill", pen.fills() ? Palette.css(role) : "none");
+        attribute("fill", pen.fills() ? colours.apply(role) : "none");
         if (pen.strength() < 1) {
             attribute("fill-opacity", Digits.plain(pen.strength(), 2));
         }
         if (!pen.fills()) {
-            attribute("stroke", Palette.css(role));
+            attribute("stroke", colours.apply(role));
             attribute("stroke-width", pen.width());
             attribute("stroke-linejoin", "round");
         }
@@ -194,7 +210,7 @@ public final class Svg {
 
     private void text(Text text) {
         out.append("<text");
-        lettering(text.lettering());
+        lettering(text.lettering(), false);
         if (text.anchor() != Anchor.START) {
             attribute("text-anchor", text.anchor() == Anchor.END ? "end" : "middle");
         }
@@ -203,25 +219,26 @@ public final class Svg {
         out.append('>').append(escaped(text.words()));
         if (!text.rest().words().isEmpty()) {
             out.append("<tspan");
-            lettering(text.rest().lettering());
+            lettering(text.rest().lettering(), true);
             attribute("dx", Text.Rest.GAP);
             out.append('>').append(escaped(text.rest().words())).append("</tspan>");
         }
         out.append("</text>");
     }
 
-    private void lettering(Lettering lettering) {
+    /** A nested text inherits the weight and colour that it does not state. */
+    private void lettering(Lettering lettering, boolean nested) {
         if (!(lettering.style() instanceof Style.Paint paint)) {
             style(lettering.style());
             return;
         }
         // Rounding up could make a text wider than its place.
         attribute("font-size", Math.floor(lettering.size() * 10) / 10);
-        if (lettering.bold()) {
-            attribute("font-weight", "bold");
+        if (lettering.bold() || nested) {
+            attribute("font-weight", lettering.bold() ? "bold" : "normal");
         }
-        if (paint.role() != Role.MARK) {
-            attribute("fill", Palette.css(paint.role()));
+        if (paint.role() != Role.MARK || nested) {
+            attribute("fill", colours.apply(paint.role()));
         }
     }
 

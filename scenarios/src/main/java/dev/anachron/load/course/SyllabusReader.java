@@ -81,7 +81,7 @@ public final class SyllabusReader {
         Fields top = Fields.of(tree, "a syllabus", KEYS, problems);
         problems.throwIfAny();
         Fields fields = Objects.requireNonNull(top);
-        String title = fields.require("course", "Consistency in twelve lessons", text -> text, "");
+        String title = fields.require("course", "Consistency in {lessons}", text -> text, "");
         List<Lesson> lessons = new ArrayList<>();
         fields.need("lessons", "[{ scenario: monotonic-reads }]");
         fields.eachMap(

@@ -1,5 +1,8 @@
 package dev.anachron.teach.course;
 
+import dev.anachron.page.FirstPicture;
+import dev.anachron.picture.view.Slide;
+
 import dev.anachron.load.Loaded;
 import dev.anachron.load.course.Exercise;
 import dev.anachron.load.course.Syllabus.Lesson;
@@ -14,7 +17,7 @@ import dev.anachron.page.SiteView.Price;
 import dev.anachron.page.SiteView.Question;
 import dev.anachron.page.SiteView.Step;
 import dev.anachron.picture.render.Png;
-import dev.anachron.picture.view.Preview;
+
 import dev.anachron.player.FilmText;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
@@ -110,11 +113,7 @@ public final class Site {
                     folder.add(
                             page.imprint().scenario() + ".png",
                             Content.of(Png.render(
-                                    Preview.of(
-                                            page.question(),
-                                            page.answer(),
-                                            "Anachron · " + page.imprint().scenario()),
-                                    Preview.WIDTH)));
+                                    FirstPicture.slide(page).preview(), Slide.PREVIEW_WIDTH)));
                 }
                 return new Written(entry, Judgement.outcome(report), Prices.of(report));
             }

@@ -1,6 +1,6 @@
 # The course that 'anachron site' writes. For a course of your own, copy this file, change it and name it with --syllabus.
 # docs/guide/course.md explains each key.
-course: Consistency in twelve lessons
+course: Consistency in {lessons}  # {lessons} is their number in the site: "12 lessons"
 lessons:
   - scenario: monotonic-reads
     part: Copies are late

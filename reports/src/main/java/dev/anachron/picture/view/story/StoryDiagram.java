@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param narrow for phones
  */
 public record StoryDiagram(Drawing wide, Drawing narrow) {
-    static final double WIDE = 1270;
+    public static final double WIDE = 1270;
     static final double NARROW = 358;
 
     /** Empty if lanes with messages show the story best. */

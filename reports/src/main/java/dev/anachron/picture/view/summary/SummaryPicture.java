@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.picture.model.Drawing;
+
 import dev.anachron.picture.view.story.StoryDiagram;
 
 import dev.anachron.base.SimTime;
@@ -29,9 +31,10 @@ import java.util.stream.Collectors;
  * @param narrow for phones
  * @param bare only the whole run, small and without text
  * @param captions the texts of the panels, for phones
+ * @param drawing the wide one as data, for slides; {@link Drawing#NONE} in a page of an earlier version
  */
-public record SummaryPicture(String wide, String narrow, String bare, List<Caption> captions) {
-    public static final SummaryPicture NONE = new SummaryPicture("", "", "", List.of());
+public record SummaryPicture(String wide, String narrow, String bare, List<Caption> captions, Drawing drawing) {
+    public static final SummaryPicture NONE = new SummaryPicture("", "", "", List.of(), Drawing.NONE);
 
     private static final double BARE = 230;
 
@@ -54,12 +57,11 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
             return width < 500;
         }
 
-        String svg(Canvas canvas, double height, List<Caption> captions) {
+        Drawing drawing(Canvas canvas, double height, List<Caption> captions) {
             String description = captions.stream()
                     .map(one -> (one.text() + " " + one.wrong()).strip())
                     .collect(Collectors.joining("; "));
-            return Svg.render(canvas.drawing(
-                    narrow() ? Styles.NARROW : Styles.WIDE, width, height, "", description));
+            return canvas.drawing(narrow() ? Styles.NARROW : Styles.WIDE, width, height, "", description);
         }
     }
 
@@ -87,15 +89,14 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         if (keyEvents.isEmpty()
                 && records.calls().isEmpty()
                 && records.film().reigns().isEmpty()) {
-            return new SummaryPicture("", "", bare, List.of());
+            return new SummaryPicture("", "", bare, List.of(), Drawing.NONE);
         }
         if (keyEvents.isEmpty()) {
             return whole(records, PictureSubject.whole(false, List.of()), bare);
         }
         List<Panel> panels = Panels.of(records, keyEvents);
         Set<Integer> involved = involved(records, keyEvents, panels);
-        return new SummaryPicture(
-                draw(records, keyEvents, involved, WIDE),
+        return rendered(draw(records, keyEvents, involved, WIDE),
                 draw(records, keyEvents, involved, NARROW),
                 bare,
                 captions(panels));
@@ -103,8 +104,11 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
 
     /** This picture with a diagram in place of its lanes. */
     public SummaryPicture with(StoryDiagram diagram) {
-        return new SummaryPicture(
-                Svg.render(diagram.wide()), Svg.render(diagram.narrow()), bare, List.of());
+        return rendered(diagram.wide(), diagram.narrow(), bare, List.of());
+    }
+
+    private static SummaryPicture rendered(Drawing wide, Drawing narrow, String bare, List<Caption> captions) {
+        return new SummaryPicture(Svg.render(wide.untitled()), Svg.render(narrow.untitled()), bare, captions, wide);
     }
 
     /** The parties on whose lanes something happens, found by a draft with all lanes. */
@@ -126,7 +130,7 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         return involved;
     }
 
-    private static String draw(
+    private static Drawing draw(
             FilmRecords records, KeyEvents keyEvents, Set<Integer> involved, Format format) {
         Canvas canvas = new Canvas();
         List<Panel> panels = Panels.of(records, keyEvents);
@@ -174,12 +178,12 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
                     bottom + 16,
                     SimTime.moment(panels.get(i).atNanos()));
         }
-        return format.svg(canvas, bottom + 20, captions(panels));
+        return format.drawing(canvas, bottom + 20, captions(panels));
     }
 
     /** A picture without enlarged moments. */
     private static SummaryPicture whole(FilmRecords records, PictureSubject subject, String bare) {
-        List<String> drawn = new ArrayList<>();
+        List<Drawing> drawn = new ArrayList<>();
         List<Caption> captions = List.of();
         for (Format format : List.of(WIDE, NARROW)) {
             Canvas canvas = new Canvas();
@@ -187,9 +191,9 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
             RunOverview course = new RunOverview(records, subject, canvas, left, format.width());
             captions = course.captions();
             course.draw();
-            drawn.add(format.svg(canvas, course.bottom() + 20, captions));
+            drawn.add(format.drawing(canvas, course.bottom() + 20, captions));
         }
-        return new SummaryPicture(drawn.get(0), drawn.get(1), bare, captions);
+        return rendered(drawn.get(0), drawn.get(1), bare, captions);
     }
 
     /** The space for the names of the parties. */

@@ -1,0 +1,83 @@
+package dev.anachron.picture.view;
+
+import java.util.ArrayList;
+import java.util.List;
+import dev.anachron.picture.layout.Marks;
+import dev.anachron.picture.view.summary.Paints;
+import dev.anachron.picture.layout.TextWidth;
+
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Style;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Text;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Lettering;
+
+/**
+ * The first screen of a page as one picture.
+ *
+ * @param picture {@link Drawing#NONE} if the page has none
+ * @param source the run, in small letters at the bottom
+ */
+public record Slide(String question, String answer, Drawing picture, String source) {
+    /** The width in pixels that Open Graph recommends for the picture beside a link. */
+    public static final int PREVIEW_WIDTH = 1200;
+
+    private static final double PREVIEW_HEIGHT = 630;
+    private static final double MARGIN = 40;
+    private static final double LINE = 1.3;
+
+    /** Without a picture the sheet is narrow, so that the words are large. */
+    private static final double LEAST_WIDTH = 700;
+
+    private static final Lettering QUESTION = Lettering.plain(32, true);
+    private static final Lettering ANSWER = Lettering.plain(21, false);
+    private static final Lettering SOURCE = Lettering.muted(14);
+
+    /** In the format 16:9. */
+    public Drawing drawing() {
+        return sheet(16 / 9.0);
+    }
+
+    /** In the format that other sites show beside a link. */
+    public Drawing preview() {
+        return sheet(PREVIEW_WIDTH / PREVIEW_HEIGHT);
+    }
+
+    private Drawing sheet(double ratio) {
+        double column = Math.max(LEAST_WIDTH, picture.width());
+        List<Text> heading = new ArrayList<>();
+        double y = addLines(heading, TextWidth.lines(question, QUESTION, column, 3), QUESTION, MARGIN / 2);
+        y = addLines(heading, TextWidth.lines(answer, ANSWER, column, 5), ANSWER, y + 12);
+        // A tall picture makes the sheet larger, and so all its parts smaller.
+        double width = Math.max(column + 2 * MARGIN, (y + picture.height() + 2 * MARGIN) * ratio);
+        double height = width / ratio;
+        double left = (width - column) / 2;
+        double top = (y + height - MARGIN / 2 - picture.height()) / 2;
+
+        Drawing painted = Paints.of(picture);
+        List<Mark> marks = new ArrayList<>();
+        marks.add(new Mark.Boxes(new Style.Paint(Role.PAPER, Pen.FULL), List.of(new Box(0, 0, width, height))));
+        Marks.simple(painted.marks()).forEach(mark -> marks.add(Marks.moved(mark, left, top)));
+        List<Text> texts = new ArrayList<>();
+        heading.forEach(text -> texts.add(text.moved(left, 0)));
+        painted.texts().forEach(text -> texts.add(text.moved(left, top)));
+        texts.add(new Text(TextWidth.cut(source, SOURCE, column), new Position(left, height - MARGIN / 2), Anchor.START, SOURCE));
+        String description = (answer + " " + picture.description()).strip();
+        return new Drawing(new Style.Classes("slide"), width, height, question, description, marks, texts, picture.omitted());
+    }
+
+    /** Returns the base line of the last one. */
+    private static double addLines(List<Text> texts, List<String> lines, Lettering look, double top) {
+        double y = top;
+        for (String line : lines) {
+            y += look.size() * LINE;
+            texts.add(new Text(line, new Position(0, y), Anchor.START, look));
+        }
+        return y;
+    }
+}
