@@ -146,7 +146,7 @@ public final class FilmRecorder {
                 .map(fault -> new Fault(
                         fault.atNanos(),
                         fault.untilNanos(),
-                        fault.what(),
+                        fault.label(),
                         fault.type(),
                         splits(fault),
                         fault.parties().stream().map(this::place).toList(),
@@ -199,9 +199,9 @@ public final class FilmRecorder {
     private static List<Moment> moments(Judged judged, List<Moment> violations) {
         List<Moment> moments = new ArrayList<>(violations);
         judged.run().faults().forEach(fault -> {
-            moments.add(new Moment(fault.atNanos(), "fault", "begins: " + fault.what()));
+            moments.add(new Moment(fault.atNanos(), "fault", "begins: " + fault.label()));
             if (fault.untilNanos() < judged.run().simulatedNanos()) {
-                moments.add(new Moment(fault.untilNanos(), "heal", "ends: " + fault.what()));
+                moments.add(new Moment(fault.untilNanos(), "heal", "ends: " + fault.label()));
             }
         });
         judged.dossier().timeline().rolesAsNoted().stream()

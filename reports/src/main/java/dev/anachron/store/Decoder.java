@@ -99,7 +99,7 @@ final class Decoder {
         FaultType type = FaultType.valueOf(in.text());
         String sentence = in.text();
         boolean lies = in.signed() != 0;
-        return new FaultDescription(type, many(in::party), sentence, lies);
+        return new FaultDescription(type, many(in::party), sentence, lies, in.text());
     }
 
     private int input() {

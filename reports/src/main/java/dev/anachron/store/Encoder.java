@@ -116,6 +116,7 @@ final class Encoder implements TraceSink {
             out.text(fault.description().sentence());
             out.signed(fault.description().lies() ? 1 : 0);
             many(fault.description().parties(), this::party);
+            out.text(fault.description().label());
         } else {
             throw new AssertionError("no such event: " + event);
         }

@@ -1,5 +1,6 @@
 package dev.anachron.run;
 
+
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
@@ -227,7 +228,6 @@ public final class FileReport {
                 fault.effects(),
                 fault.links(),
                 fault.number(),
-                fault.planned(),
-                fault.type());
+                fault.planned(), fault.type(), fault.label());
     }
 }

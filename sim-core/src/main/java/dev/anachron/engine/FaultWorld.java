@@ -173,8 +173,7 @@ final class FaultWorld implements World {
                 effects.byKind(),
                 List.copyOf(grips),
                 index,
-                first.index,
-                type);
+                first.index, type, past.telling().label());
     }
 
     // World

@@ -453,7 +453,7 @@ final class Recorder {
                     type,
                     strike.parties(),
                     began ? telling.began() : telling.ended(),
-                    telling.lies());
+                    telling.lies(), telling.label());
             insights.take(new TraceEvent.FaultChanged(atNanos, fault, began, what, description));
         }
         for (Observer observer : observers) {

@@ -74,7 +74,7 @@ public record Run(
      *
      * @param atNanos when it struck
      * @param untilNanos when it healed; the end of the run if it did not
-     * @param what its description, with resolved targets
+     * @param what its notation in the trace, with resolved targets
      * @param parties the nodes and clients that it affected
      * @param nobody target words that matched no node when it struck
      * @param effects the number of its effects by kind; empty if it had none
@@ -82,6 +82,7 @@ public record Run(
      * @param number the number of its events in the trace
      * @param planned the number of the fault in the scenario; for a later strike of a recurring
      *     fault, that of the first one
+     * @param label the fault in words: {@code messages to n3 delayed by 80 ms}
      */
     public record FaultReport(
             long atNanos,
@@ -93,9 +94,15 @@ public record Run(
             List<Gripped> links,
             int number,
             int planned,
-            FaultType type) {
+            FaultType type, String label) {
         /** Target words that stand for several nodes. */
         private static final List<String> PLURAL = List.of("followers", "backups", Targets.CLIENTS);
+
+        /** A report on a fault whose label is its notation. */
+        public FaultReport(long atNanos, long untilNanos, String what, List<NodeId> parties, List<String> nobody,
+                SortedMap<String, Long> effects, List<Gripped> links, int number, int planned, FaultType type) {
+            this(atNanos, untilNanos, what, parties, nobody, effects, links, number, planned, type, what);
+        }
 
         /** A report on a fault of no known type. */
         public FaultReport(

@@ -34,7 +34,7 @@ public interface Fault {
     /**
      * A fault that has begun.
      *
-     * @param what its description with the resolved targets: {@code partition n1 | n2 n3}
+     * @param what its notation in the trace and the hash, with the resolved targets: {@code partition n1 | n2 n3}
      * @param parties the nodes and clients that it affects, for pictures
      * @param heal ends it; null if it is already over
      * @param telling the sentences for stories
@@ -47,12 +47,17 @@ public interface Fault {
                     what,
                     parties,
                     heal,
-                    new Telling("A fault began: " + what + ".", "A fault ended: " + what + "."));
+                    new Telling(what, "A fault began: " + what + ".", "A fault ended: " + what + ".", false));
         }
 
         /** This strike with other sentences. */
         public Strike told(String began, String ended) {
-            return new Strike(what, parties, heal, new Telling(began, ended, telling.lies()));
+            return new Strike(what, parties, heal, new Telling(telling.label(), began, ended, telling.lies()));
+        }
+
+        /** This strike with a {@link Telling#label}. */
+        public Strike labelled(String label) {
+            return new Strike(what, parties, heal, new Telling(label, telling.began(), telling.ended(), telling.lies()));
         }
 
         /**
@@ -66,7 +71,7 @@ public interface Fault {
         /** A strike that falsifies messages or disks. */
         public Strike lying() {
             return new Strike(
-                    what, parties, heal, new Telling(telling.began(), telling.ended(), true));
+                    what, parties, heal, new Telling(telling.label(), telling.began(), telling.ended(), true));
         }
 
         /** A strike that is over at once, like a restart. */
@@ -78,14 +83,11 @@ public interface Fault {
     /**
      * The sentences for a strike.
      *
+     * @param label the fault in words: {@code messages to n3 delayed by 80 ms}. It never begins with a name, so its
+     *     first letter may become a capital.
      * @param began the event at its beginning; empty if the changes of processes tell it
      * @param ended the event at its end
      * @param lies whether it falsifies messages or disks
      */
-    record Telling(String began, String ended, boolean lies) {
-        /** The sentences for a strike that falsifies nothing. */
-        Telling(String began, String ended) {
-            this(began, ended, false);
-        }
-    }
+    record Telling(String label, String began, String ended, boolean lies) {}
 }

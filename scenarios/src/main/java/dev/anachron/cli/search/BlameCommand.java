@@ -100,6 +100,6 @@ public final class BlameCommand extends Subcommand {
         String until = fault.untilNanos() == fault.atNanos()
                 ? ""
                 : " until " + SimTime.span(fault.untilNanos());
-        return fault.what() + ", at " + SimTime.span(fault.atNanos()) + until;
+        return fault.label() + ", at " + SimTime.span(fault.atNanos()) + until;
     }
 }

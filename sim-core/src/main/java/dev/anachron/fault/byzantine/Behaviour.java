@@ -18,6 +18,9 @@ public sealed interface Behaviour {
     /** In words: {@code forge 20%}. */
     String text();
 
+    /** In a label, before the names of the traitors: {@code forged messages}. */
+    String noun();
+
     /** For each traitor, the changes of its messages during the fault. */
     Function<NodeId, Betrayal> of(Plot plot);
 
@@ -26,6 +29,11 @@ public sealed interface Behaviour {
         @Override
         public String text() {
             return "mute";
+        }
+
+        @Override
+        public String noun() {
+            return "silence";
         }
 
         @Override
@@ -44,6 +52,11 @@ public sealed interface Behaviour {
         @Override
         public String text() {
             return "equivocate to " + Shares.percent(share) + together(colluding);
+        }
+
+        @Override
+        public String noun() {
+            return "conflicting messages";
         }
 
         @Override
@@ -66,6 +79,11 @@ public sealed interface Behaviour {
         }
 
         @Override
+        public String noun() {
+            return "forged messages";
+        }
+
+        @Override
         public Function<NodeId, Betrayal> of(Plot plot) {
             List<NodeId> deceived = colluding ? plot.strangers() : plot.receivers();
             return lying(plot, share, colluding, "messagesForged", deceived);
@@ -84,6 +102,11 @@ public sealed interface Behaviour {
         @Override
         public String text() {
             return "replay " + Shares.percent(share);
+        }
+
+        @Override
+        public String noun() {
+            return "replayed messages";
         }
 
         @Override
@@ -116,6 +139,11 @@ public sealed interface Behaviour {
         @Override
         public String text() {
             return "delay by " + by.text();
+        }
+
+        @Override
+        public String noun() {
+            return "deliberately late messages";
         }
 
         @Override

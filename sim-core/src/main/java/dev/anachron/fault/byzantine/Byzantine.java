@@ -1,5 +1,7 @@
 package dev.anachron.fault.byzantine;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Betrayal;
 import dev.anachron.fault.Fault;
@@ -137,14 +139,16 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
             world.betray(traitor, towards(receivers, ways.apply(traitor)));
         }
         String whom = to.isEmpty() ? "" : " towards " + Targets.text(receivers);
+        String victims = to.isEmpty() ? "" : " to " + FaultWords.parties(receivers);
         String who = NodeId.list(traitors);
         Strike strike = new Strike(
                         "byzantine " + Targets.text(traitors) + " (" + behaviour.text() + whom
                                 + ")",
                         traitors,
                         () -> traitors.forEach(world::betrayNoMore))
-                .told(
-                        "From here on, " + who + " broke the protocol (" + behaviour.text() + whom
+                .labelled(behaviour.noun() + " from " + FaultWords.parties(traitors) + victims)
+.told(
+                        "From here on, " + who + " broke the protocol (" + behaviour.noun() + victims
                                 + ").",
                         "From here on, " + who + " kept to the protocol again.");
         boolean lies =

@@ -1,5 +1,7 @@
 package dev.anachron.fault.clock;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
@@ -180,7 +182,8 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                 + (nodes.size() > 1 ? "s of " : " of ")
                 + NodeId.list(nodes);
         return new Strike(what, nodes, () -> clocks.forEach(this::end))
-                .told(clock + " " + began() + ".", clock + " " + ended() + ".");
+                .labelled(FaultWords.of("clock", nodes) + " " + state())
+.told(clock + " " + began() + ".", clock + " " + ended() + ".");
     }
 
     private String began() {
@@ -254,5 +257,19 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                 clock.slew(back.slewPpb());
             }
         }
+    }
+
+    /** The end of the label, which suits one clock or several. */
+    private String state() {
+        if (trouble instanceof Drift drift) {
+            return "running " + Shares.percent(Math.abs(drift.share())) + (drift.share() < 0 ? " slow" : " fast");
+        }
+        if (trouble instanceof Jump jump) {
+            return (jump.nanos() < 0 ? "set back by " : "set ahead by ") + FaultWords.time(jump.nanos());
+        }
+        if (trouble instanceof Strobe strobe) {
+            return "jumping back and forth by " + FaultWords.time(strobe.nanos());
+        }
+        return trouble instanceof Correction ? "returning to the true time" : "standing still";
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.fault.disk;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shares;
@@ -165,7 +167,8 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
                 ? new Strike(what, nodes, () -> disks.forEach(DiskHand::mend))
                 : Strike.instant(what, nodes);
         String disk = (nodes.size() > 1 ? "The disks of " : "The disk of ") + NodeId.list(nodes);
-        Strike told = strike.told(
+        Strike told = strike.labelled(FaultWords.of("disk", nodes) + " " + state())
+.told(
                 disk + " " + began(nodes.size() > 1) + ".",
                 disk + (nodes.size() > 1 ? " were" : " was") + " in order again.");
         return trouble instanceof Rot rot && !rot.detected() ? told.lying() : told;
@@ -186,7 +189,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
                     + (rot.detected() ? "" : ", and no checksum shows it");
         }
         if (trouble instanceof Slow slow) {
-            return "took longer for each write, by " + slow.more().text();
+            return "took longer for each write, by " + FaultWords.time(slow.more());
         }
         if (trouble instanceof Full) {
             return several ? "were full" : "was full";
@@ -232,5 +235,25 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
             return "stalls";
         }
         return trouble instanceof Full ? "is full" : "tears writes at the next power cut";
+    }
+
+    /** The end of the label, which suits one disk or several. */
+    private String state() {
+        if (trouble instanceof Slow slow) {
+            return "slower by " + FaultWords.time(slow.more());
+        }
+        if (trouble instanceof Lost lost) {
+            return "losing " + FaultWords.share(lost.share(), "writes");
+        }
+        if (trouble instanceof Rollback rollback) {
+            return "set back by " + FaultWords.time(rollback.nanos()) + " at the next start";
+        }
+        if (trouble instanceof Rot rot) {
+            return "losing " + FaultWords.share(rot.share(), "records") + (rot.detected() ? "" : " unnoticed");
+        }
+        if (trouble instanceof Stall) {
+            return "not answering";
+        }
+        return trouble instanceof Full ? "without space" : "tearing a write at the next power cut";
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.fault.disk;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -42,6 +44,7 @@ public record PowerCut(List<String> targets) implements Fault {
                         "power cut of " + Targets.text(nodes),
                         nodes,
                         () -> nodes.forEach(world::endCrash))
-                .told(NodeId.list(nodes) + " lost power.", "");
+                .labelled("power cut at " + FaultWords.parties(nodes))
+.told(NodeId.list(nodes) + " lost power.", "");
     }
 }

@@ -30,6 +30,11 @@ public record Bandwidth(long bytesPerSecond, long queueBytes) implements Trouble
     }
 
     @Override
+    public String effect() {
+        return "limited to " + Throttle.text(bytesPerSecond);
+    }
+
+    @Override
     public FaultType type() {
         return FaultType.BANDWIDTH;
     }

@@ -48,6 +48,11 @@ public record Corrupt(double share, boolean undetected) implements Trouble {
     }
 
     @Override
+    public String effect() {
+        return undetected ? "altered unnoticed" : "damaged";
+    }
+
+    @Override
     public FaultType type() {
         return FaultType.CORRUPTION;
     }

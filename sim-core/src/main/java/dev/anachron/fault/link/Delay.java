@@ -1,5 +1,7 @@
 package dev.anachron.fault.link;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.Latency;
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.FaultKind;
@@ -26,6 +28,11 @@ public record Delay(Latency by) implements Trouble {
     @Override
     public String text() {
         return "delay of " + by.text();
+    }
+
+    @Override
+    public String effect() {
+        return "delayed by " + FaultWords.time(by);
     }
 
     @Override

@@ -33,6 +33,11 @@ public record Duplicate(double share, Latency by) implements Trouble {
     }
 
     @Override
+    public String effect() {
+        return "duplicated";
+    }
+
+    @Override
     public FaultType type() {
         return FaultType.DUPLICATION;
     }

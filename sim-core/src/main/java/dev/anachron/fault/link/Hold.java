@@ -59,6 +59,11 @@ public record Hold(String name, long atMost) implements Trouble {
     }
 
     @Override
+    public String effect() {
+        return "held back" + (atMost == Long.MAX_VALUE ? "" : " (at most " + atMost + ")");
+    }
+
+    @Override
     public FaultType type() {
         return name.equals(JAM.name()) ? FaultType.JAM : FaultType.HOLD;
     }

@@ -1,5 +1,7 @@
 package dev.anachron.fault.link;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -53,10 +55,9 @@ public record LinkFault(Filter filter, Trouble trouble) implements Fault {
         String messages = which.told(world);
         return trouble.told(
                 new Strike(what, which.parties(), () -> world.remove(rule))
-                        .told(
-                                "From here on, " + trouble.text() + " for messages " + messages
-                                        + ".",
-                                "No more " + trouble.text() + " for messages " + messages + "."),
+                        .labelled(FaultWords.share(trouble.share(), which.label(world)) + " " + trouble.effect())
+ .told("From here on, " + FaultWords.share(trouble.share(), "messages ") + messages + " were " + trouble.effect() + ".",
+ "Messages " + messages + " were no longer " + trouble.effect() + "."),
                 messages);
     }
 

@@ -102,6 +102,11 @@ public record Loss(double share, double burst) implements Trouble {
     }
 
     @Override
+    public String effect() {
+        return burst == 0 ? "lost" : "lost in bursts";
+    }
+
+    @Override
     public FaultType type() {
         return FaultType.LOSS;
     }

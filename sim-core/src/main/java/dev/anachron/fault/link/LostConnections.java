@@ -16,12 +16,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A switch fails for some connections: between two parties all messages are lost, or none.
  *
- * @param share the probability for each connection
+ * @param probability that a connection fails
  */
-record LostConnections(double share) implements Trouble {
+record LostConnections(double probability) implements Trouble {
     @Override
     public String text() {
-        return "loss of " + Shares.percent(share) + " of connections";
+        return "loss of " + Shares.percent(probability) + " of connections";
+    }
+
+    @Override
+    public String effect() {
+        return "lost on " + Shares.percent(probability) + " of the connections";
     }
 
     @Override
@@ -36,17 +41,17 @@ record LostConnections(double share) implements Trouble {
 
     @Override
     public LinkRule rule(RandomStream random, String what) {
-        return new Rule(share, random, what);
+        return new Rule(probability, random, what);
     }
 
     private static final class Rule implements LinkRule {
-        private final double share;
+        private final double probability;
         private final RandomStream random;
         private final String what;
         private final SortedMap<String, Boolean> lost = new TreeMap<>();
 
-        Rule(double share, RandomStream random, String what) {
-            this.share = share;
+        Rule(double probability, RandomStream random, String what) {
+            this.probability = probability;
             this.random = random;
             this.what = what;
         }
@@ -54,7 +59,7 @@ record LostConnections(double share) implements Trouble {
         @Override
         public @Nullable Fate decide(Envelope envelope) {
             String pair = pair(envelope.from(), envelope.to());
-            return lost.computeIfAbsent(pair, name -> random.child(name).chance(share))
+            return lost.computeIfAbsent(pair, name -> random.child(name).chance(probability))
                     ? new Fate.Drop(what)
                     : null;
         }

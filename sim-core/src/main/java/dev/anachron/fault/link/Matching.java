@@ -1,5 +1,11 @@
 package dev.anachron.fault.link;
 
+import java.util.function.Function;
+
+import dev.anachron.base.Counts;
+import dev.anachron.base.Enumerations;
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Filter;
@@ -69,7 +75,21 @@ record Matching(
     String told(World world) {
         String types = String.join(" and ", filter.types());
         String number = filter.number() == null ? "" : "with number " + filter.number() + " ";
-        return (types.isEmpty() ? "" : "of type " + types + " ") + number + rest(toldWhere(world));
+        return (types.isEmpty() ? "" : "of type " + types + " ") + number + rest(toldWhere(world, Matching::listed));
+    }
+
+    /** {@code messages of type Append in term 3 to n2}. */
+    String label(World world) {
+        return (filter.number() == null ? "messages" : "message " + filter.number())
+                + (filter.types().isEmpty() ? "" : " of type " + Enumerations.all(filter.types()))
+                + (filter.term() == null ? "" : " in term " + filter.term())
+                + (filter.key() == null ? "" : " about " + filter.key())
+                + (isEverywhere(world) ? "" : " " + toldWhere(world, FaultWords::parties))
+                + (filter.except().isEmpty() ? "" : " (with " + Counts.of(filter.except().size(), "exception") + ")");
+    }
+
+    private boolean isEverywhere(World world) {
+        return from.size() == world.parties().size() && to.size() == from.size();
     }
 
     private String rest(String where) {
@@ -91,7 +111,7 @@ record Matching(
     }
 
     private String where(World world) {
-        if (from.size() == world.parties().size() && to.size() == from.size()) {
+        if (isEverywhere(world)) {
             return "on every link";
         }
         return from.equals(to)
@@ -99,17 +119,17 @@ record Matching(
                 : "from " + Targets.text(from) + " to " + Targets.text(to);
     }
 
-    private String toldWhere(World world) {
+    private String toldWhere(World world, Function<List<NodeId>, String> names) {
         boolean fromAll = from.size() == world.parties().size();
         boolean toAll = to.size() == world.parties().size();
         if (fromAll && toAll) {
             return "on every link";
         } else if (from.equals(to)) {
-            return (from.size() == 2 ? "between " : "among ") + listed(from);
+            return (from.size() == 2 ? "between " : "among ") + names.apply(from);
         } else if (toAll) {
-            return "from " + listed(from);
+            return "from " + names.apply(from);
         }
-        return (fromAll ? "" : "from " + listed(from) + " ") + "to " + listed(to);
+        return (fromAll ? "" : "from " + names.apply(from) + " ") + "to " + names.apply(to);
     }
 
     private static String listed(List<NodeId> parties) {

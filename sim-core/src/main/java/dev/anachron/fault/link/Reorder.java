@@ -1,5 +1,7 @@
 package dev.anachron.fault.link;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
@@ -40,6 +42,11 @@ public record Reorder(double share, Settings.Range by) implements Trouble {
     public String text() {
         return "reordering of " + Shares.percent(share) + " by " + SimTime.span(by.lowNanos())
                 + ".." + SimTime.span(by.highNanos());
+    }
+
+    @Override
+    public String effect() {
+        return "reordered by " + FaultWords.range(by.lowNanos(), by.highNanos());
     }
 
     @Override

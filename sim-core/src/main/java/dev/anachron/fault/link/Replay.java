@@ -39,6 +39,11 @@ public record Replay(double share) implements Trouble {
     }
 
     @Override
+    public String effect() {
+        return "sent again later";
+    }
+
+    @Override
     public FaultType type() {
         return FaultType.DUPLICATION;
     }

@@ -39,6 +39,11 @@ public record Spare(long withinNanos) implements Trouble {
     }
 
     @Override
+    public String effect() {
+        return "protected from faults";
+    }
+
+    @Override
     public FaultType type() {
         return FaultType.SPARING;
     }

@@ -16,8 +16,16 @@ public interface Trouble {
     /** The failures that it causes. */
     List<FailureMode> failureModes();
 
-    /** In words: {@code loss of 10%}. */
+    /** Its notation in the trace: {@code loss of 10%}. */
     String text();
+
+    /** The fate of the messages in words: {@code delayed by 80 ms}. */
+    String effect();
+
+    /** The share of the selected messages that have this fate. */
+    default double share() {
+        return 1;
+    }
 
     /**
      * The strike with sentences of its own, if it has any.

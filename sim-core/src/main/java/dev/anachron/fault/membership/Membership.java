@@ -1,5 +1,7 @@
 package dev.anachron.fault.membership;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -44,7 +46,8 @@ public record Membership(List<String> add, List<String> remove) implements Fault
         String what =
                 added.isEmpty() ? "remove " + Targets.text(removed) : "add " + Targets.text(added);
         return Strike.instant(what, concerned)
-                .told(
+                .labelled("request to " + (added.isEmpty() ? "remove " : "add ") + FaultWords.parties(concerned))
+.told(
                         "The leader was told to " + (added.isEmpty() ? "remove " : "add ")
                                 + NodeId.list(concerned) + ".",
                         "");

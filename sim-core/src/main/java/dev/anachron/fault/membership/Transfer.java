@@ -1,5 +1,7 @@
 package dev.anachron.fault.membership;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -36,6 +38,7 @@ public record Transfer(List<String> targets) implements Fault {
         List<NodeId> to = Targets.resolve(world, targets).stream().limit(1).toList();
         to.forEach(node -> world.administer(new Administer.TransferLeadership(node)));
         return Strike.instant("transfer leadership to " + Targets.text(to), to)
-                .told("The leader was told to hand over to " + NodeId.list(to) + ".", "");
+                .labelled("request to hand over to " + FaultWords.parties(to))
+.told("The leader was told to hand over to " + NodeId.list(to) + ".", "");
     }
 }

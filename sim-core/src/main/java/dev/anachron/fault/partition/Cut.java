@@ -1,5 +1,7 @@
 package dev.anachron.fault.partition;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.World;
@@ -44,5 +46,23 @@ final class Cut implements LinkRule {
     @Override
     public Grip grip(NodeId from, NodeId to) {
         return isCut(from, to) ? Grip.CUT : Grip.NOTHING;
+    }
+
+    /** {@code partition of n1 from n2 and n3}. */
+    static String label(List<List<NodeId>> groups) {
+        List<String> sides = groups.stream().map(FaultWords::parties).toList();
+        return sides.size() == 2
+                ? "partition of " + sides.get(0) + " from " + sides.get(1)
+                : "partition into " + sides.size() + " groups (" + String.join("; ", sides) + ")";
+    }
+
+    /**
+     * The strike with words for a cut that leaves no separate groups.
+     *
+     * @param where {@code from n1 to n2}
+     */
+    static Fault.Strike ofLinks(Fault.Strike strike, String where) {
+        return strike.labelled("network cut " + where)
+                .told("The network was cut " + where + ".", "The cut " + where + " ended.");
     }
 }

@@ -30,20 +30,33 @@ public record CutLinks(List<Topology.Link> links) implements Fault {
                 .flatMap(link -> Stream.of(link.from(), link.to()))
                 .distinct()
                 .toList();
-        return Cut.inject(world, links, text(), concerned);
+        return Cut.ofLinks(Cut.inject(world, links, text(), concerned), words());
     }
 
     /** {@code n1 ⇹ n3, n2 ⇥ n4}: two opposite links are written as one. */
     private String text() {
-        List<Topology.Link> said = new ArrayList<>();
-        for (Topology.Link link : links) {
-            if (!said.contains(link.reversed())) {
-                said.add(link);
-            }
-        }
-        return said.stream()
+        return distinct().stream()
                 .map(link ->
                         link.from() + (links.contains(link.reversed()) ? " ⇹ " : " ⇥ ") + link.to())
                 .collect(Collectors.joining(", "));
+    }
+
+    private String words() {
+        return distinct().stream()
+                .map(link -> links.contains(link.reversed())
+                        ? "between " + link.from() + " and " + link.to()
+                        : "one way from " + link.from() + " to " + link.to())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The links without the second direction of any. */
+    private List<Topology.Link> distinct() {
+        List<Topology.Link> distinct = new ArrayList<>();
+        for (Topology.Link link : links) {
+            if (!distinct.contains(link.reversed())) {
+                distinct.add(link);
+            }
+        }
+        return distinct;
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.fault.partition;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -58,16 +60,24 @@ public record Partition(List<List<String>> groups, boolean oneWay) implements Fa
                 .map(Targets::text)
                 .collect(Collectors.joining(oneWay ? " ⇥ " : " | "));
         List<NodeId> concerned = parties.stream().flatMap(List::stream).toList();
-        return Cut.inject(world, between(parties), parts, concerned);
+        List<List<NodeId>> apart = apart(parties);
+        Strike strike = Cut.inject(world, between(apart), parts, concerned);
+        return oneWay
+                ? Cut.ofLinks(strike, apart.stream().map(FaultWords::parties).collect(Collectors.joining(" to ", "one way from ", "")))
+                : strike.labelled(Cut.label(apart));
     }
 
-    private List<Topology.Link> between(List<List<NodeId>> parties) {
+    private static List<List<NodeId>> apart(List<List<NodeId>> parties) {
         List<List<NodeId>> apart = new ArrayList<>();
         for (List<NodeId> group : parties) {
             apart.add(group.stream()
                     .filter(party -> apart.stream().noneMatch(before -> before.contains(party)))
                     .toList());
         }
+        return apart;
+    }
+
+    private List<Topology.Link> between(List<List<NodeId>> apart) {
         List<Topology.Link> cut = new ArrayList<>();
         for (int i = 0; i < apart.size(); i++) {
             for (int j = i + 1; j < apart.size(); j++) {

@@ -44,7 +44,7 @@ enum Shape {
             List<NodeId> order = new ArrayList<>(random.shuffled(nodes));
             NodeId bridge = order.remove(nodes.size() / 2);
             Parts halves = split(order, nodes.size() / 2);
-            return new Parts(halves.text() + ", bridge " + bridge, halves.cut());
+            return new Parts(halves.text() + ", bridge " + bridge, halves.label() + ", with " + bridge + " on both sides", halves.cut());
         }
     },
 
@@ -65,12 +65,12 @@ enum Shape {
                     cut.add(new Topology.Link(unheard, hears));
                 }
             }
-            return new Parts("majorities ring " + Targets.text(ring), cut);
+            return new Parts("majorities ring " + Targets.text(ring), "partition in which each node hears a different majority", cut);
         }
     };
 
     /** The links that are cut, and their description. */
-    record Parts(String text, List<Topology.Link> cut) {}
+    record Parts(String text, String label, List<Topology.Link> cut) {}
 
     private final int nodesAtLeast;
 
@@ -89,6 +89,6 @@ enum Shape {
         List<NodeId> there = order.subList(size, order.size());
         List<Topology.Link> cut = new ArrayList<>(Topology.links(here, there));
         cut.addAll(Topology.links(there, here));
-        return new Parts(Targets.text(here) + " | " + Targets.text(there), cut);
+        return new Parts(Targets.text(here) + " | " + Targets.text(there), Cut.label(List.of(here, there)), cut);
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.fault.process;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -40,6 +42,7 @@ public record Crash(List<String> targets) implements Fault {
         nodes.forEach(world::crash);
         return new Strike(
                         "crash " + Targets.text(nodes), nodes, () -> nodes.forEach(world::endCrash))
-                .toldByProcesses();
+                .labelled("crash of " + FaultWords.parties(nodes))
+.toldByProcesses();
     }
 }

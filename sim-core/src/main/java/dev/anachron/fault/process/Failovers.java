@@ -91,7 +91,8 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
                                 + SimTime.span(withinNanos) + lag + ")",
                         List.of(),
                         rounds::end)
-                .told(
+                .labelled("repeated crashes of the leader")
+.told(
                         "From here on, the leader crashed again and again.",
                         "The leader was left alone again.");
     }

@@ -1,5 +1,7 @@
 package dev.anachron.fault.process;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.Distribution;
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
@@ -64,7 +66,8 @@ public record Gc(List<String> targets, Latency every, Latency pause) implements 
         nodes.forEach(node -> collect(world, node, world.random().child(node.name())));
         String what = "gc on " + Targets.text(nodes) + " (pause " + pause.text() + "; every "
                 + every.text() + ")";
-        return new Strike(what, nodes, () -> nodes.forEach(world::resume)).toldByProcesses();
+        return new Strike(what, nodes, () -> nodes.forEach(world::resume)).labelled("repeated pauses of " + FaultWords.parties(nodes) + ", each for " + FaultWords.time(pause))
+.toldByProcesses();
     }
 
     private void collect(World world, NodeId node, RandomStream own) {

@@ -1,5 +1,7 @@
 package dev.anachron.fault.process;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -54,6 +56,7 @@ public record Pause(List<String> targets, boolean withinHandler) implements Faul
                         "pause " + Targets.text(nodes) + (withinHandler ? " within a handler" : ""),
                         nodes,
                         () -> nodes.forEach(world::resume))
-                .toldByProcesses();
+                .labelled("pause of " + FaultWords.parties(nodes) + (withinHandler ? " in the middle of a step" : ""))
+.toldByProcesses();
     }
 }

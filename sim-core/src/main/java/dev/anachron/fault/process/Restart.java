@@ -1,5 +1,7 @@
 package dev.anachron.fault.process;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -36,6 +38,7 @@ public record Restart(List<String> targets) implements Fault {
         List<NodeId> nodes = Targets.resolve(world, targets);
         nodes.forEach(world::crash);
         nodes.forEach(world::restart);
-        return Strike.instant("restart " + Targets.text(nodes), nodes).toldByProcesses();
+        return Strike.instant("restart " + Targets.text(nodes), nodes).labelled("restart of " + FaultWords.parties(nodes))
+.toldByProcesses();
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.fault.process;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Fault;
@@ -60,11 +62,14 @@ public record RollingRestart(List<String> targets, long downNanos, long everyNan
         List<NodeId> nodes = Targets.resolve(world, targets);
         String what = "rolling restart of " + Targets.text(nodes) + " (" + SimTime.span(downNanos)
                 + " down, every " + SimTime.span(everyNanos) + ")";
-        if (nodes.isEmpty()) {
-            return Strike.instant(what, nodes).toldByProcesses();
+        String label = "rolling restart of " + FaultWords.parties(nodes);
+if (nodes.isEmpty()) {
+            return Strike.instant(what, nodes).labelled(label)
+.toldByProcesses();
         }
         restart(world, nodes, node -> {});
-        return new Strike(what, nodes, () -> nodes.forEach(world::endCrash)).toldByProcesses();
+        return new Strike(what, nodes, () -> nodes.forEach(world::endCrash)).labelled(label)
+.toldByProcesses();
     }
 
     void restart(World world, List<NodeId> nodes, Consumer<NodeId> whileDown) {

@@ -1,5 +1,7 @@
 package dev.anachron.fault.process;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -54,7 +56,8 @@ public record Slow(List<String> targets, double times) implements Fault {
                         "slow " + Targets.text(nodes) + " (" + factor + " times)",
                         nodes,
                         () -> nodes.forEach(world::slowNoMore))
-                .told(
+                .labelled("slowdown of " + FaultWords.parties(nodes) + " by a factor of " + factor)
+.told(
                         "From here on, " + who + " took " + factor + " times as long for all work.",
                         "From here on, " + who + " worked at normal speed again.");
     }

@@ -1,5 +1,7 @@
 package dev.anachron.fault.process;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
@@ -48,6 +50,7 @@ public record Timeout(List<String> targets, String timer) implements Fault {
         String which = timer.isEmpty() ? "" : " of " + timer;
         String fired = timer.isEmpty() ? "The next timer" : "The timer " + timer;
         return Strike.instant("timeout" + which + " at " + Targets.text(parties), parties)
-                .told(fired + " of " + NodeId.list(parties) + " fired before its time.", "");
+                .labelled("early time-out" + which + " at " + FaultWords.parties(parties))
+.told(fired + " of " + NodeId.list(parties) + " fired before its time.", "");
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.fault.process;
 
+import dev.anachron.fault.FaultWords;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Fault;
@@ -73,7 +75,8 @@ public record Upgrade(
                 + SimTime.span(downNanos) + " down, every " + SimTime.span(everyNanos)
                 + (backNanos == 0 ? "" : ", back after " + SimTime.span(backNanos)) + ")";
         if (nodes.isEmpty()) {
-            return Strike.instant(what, nodes).toldByProcesses();
+            return Strike.instant(what, nodes).labelled(label(nodes))
+.toldByProcesses();
         }
         List<NodeId> upgraded = nodes.subList(0, turns(nodes.size()));
         restart(world, upgraded, version);
@@ -81,7 +84,8 @@ public record Upgrade(
             world.after(backNanos, () -> restart(world, upgraded, OLD));
         }
         return new Strike(what, nodes, () -> nodes.forEach(world::endCrash))
-                .told(
+                .labelled(label(upgraded))
+.told(
                         "The upgrade of " + NodeId.list(upgraded) + " to version " + version
                                 + " began"
                                 + (upgraded.size() > 1 ? ", one after the other" : "")
@@ -102,5 +106,9 @@ public record Upgrade(
     private void restart(World world, List<NodeId> nodes, String with) {
         new RollingRestart(targets, downNanos, everyNanos)
                 .restart(world, nodes, node -> world.install(node, with));
+    }
+
+    private String label(List<NodeId> nodes) {
+        return "upgrade of " + FaultWords.parties(nodes) + " to version " + version + (backNanos == 0 ? "" : " and back");
     }
 }

@@ -60,8 +60,8 @@ public final class OverTime {
 
     /** The description of a fault, or only its type if that names too many parties for a line. */
     static String name(Run.FaultReport fault) {
-        return fault.what().length() <= LONGEST_NAME
-                ? fault.what()
+        return fault.label().length() <= LONGEST_NAME
+                ? fault.label()
                 : Spelling.of(fault.type()).replace('-', ' ');
     }
 

@@ -33,8 +33,8 @@ record FaultRows(List<Placed> placed) {
                 continue;
             }
             double from = scale.x(fault.atNanos());
-            String label = Styles.FAULT_LABEL.width(fault.what()) <= scale.right() - scale.left()
-                    ? fault.what()
+            String label = Styles.FAULT_LABEL.width(fault.label()) <= scale.right() - scale.left()
+                    ? fault.label()
                     : Spelling.of(fault.type());
             double width = Styles.FAULT_LABEL.width(label);
             double labelX = Math.max(scale.left(), Math.min(from + INSET, scale.right() - width));

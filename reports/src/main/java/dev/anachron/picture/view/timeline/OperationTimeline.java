@@ -182,7 +182,7 @@ public final class OperationTimeline {
             String span = highlights.moment(fault.atNanos()) + " to "
                     + highlights.moment(fault.untilNanos());
             Box window = scale.box(fault.atNanos(), fault.untilNanos(), 1.5, y, bottom - y);
-            canvas.box(Styles.FAULT, window, fault.what() + ", " + span);
+            canvas.box(Styles.FAULT, window, fault.label() + ", " + span);
             canvas.text(Styles.FAULT_LABEL, Anchor.START, placed.labelX(), y + 13, placed.label());
         }
     }

@@ -1,0 +1,70 @@
+package dev.anachron.fault;
+
+import dev.anachron.base.Shares;
+
+import dev.anachron.base.Digits;
+import dev.anachron.base.Distribution;
+import dev.anachron.base.Enumerations;
+import dev.anachron.base.Latency;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+
+/** Parties, times and shares in the labels of faults. */
+public final class FaultWords {
+    private static final int LISTED_AT_MOST = 6;
+
+    private FaultWords() {}
+
+    /** {@code n1, n2 and n3}; of many parties only the first. */
+    public static String parties(List<NodeId> parties) {
+        return parties.size() <= LISTED_AT_MOST
+                ? NodeId.list(parties)
+                : Enumerations.first(3, parties.stream().map(NodeId::name).toList());
+    }
+
+    /** {@code disk of n1}, {@code disks of n1 and n2}. */
+    public static String of(String noun, List<NodeId> owners) {
+        return noun + (owners.size() > 1 ? "s of " : " of ") + parties(owners);
+    }
+
+    /** {@code 10% of the messages}; only the plural for all of them. */
+    public static String share(double share, String plural) {
+        return share < 1 ? Shares.percent(share) + " of the " + plural : plural;
+    }
+
+    /** A length of time without its sign, and not rounded, since the author chose it: {@code 0.5 ms}. */
+    public static String time(long nanos) {
+        long size = Math.abs(nanos);
+        return size >= SimTime.SECOND
+                ? Digits.plain(size / 1e9, 6) + " s"
+                : Digits.plain(size / 1e6, 6) + " ms";
+    }
+
+    /** {@code 80 ms}, {@code about 20 ms}. */
+    public static String time(Latency latency) {
+        Distribution nanos = latency.nanos();
+        if (nanos instanceof Distribution.Constant constant) {
+            return time((long) constant.value());
+        } else if (nanos instanceof Distribution.Uniform uniform) {
+            return range((long) uniform.low(), (long) uniform.high());
+        } else if (nanos instanceof Distribution.Normal normal) {
+            return "about " + time((long) normal.mean());
+        } else if (nanos instanceof Distribution.Lognormal lognormal) {
+            return "typically " + time(Math.round(StrictMath.exp(lognormal.mu())));
+        } else if (nanos instanceof Distribution.Exponential exponential) {
+            return time((long) (exponential.floor() + exponential.mean())) + " on average";
+        }
+        return nanos instanceof Distribution.Pareto pareto
+                ? time((long) pareto.scale()) + " or more"
+                : "a varying time";
+    }
+
+    /** {@code 10 ms to 50 ms}, {@code up to 20 ms}. */
+    public static String range(long lowNanos, long highNanos) {
+        if (lowNanos == highNanos) {
+            return time(lowNanos);
+        }
+        return (lowNanos == 0 ? "up" : time(lowNanos)) + " to " + time(highNanos);
+    }
+}
