@@ -56,7 +56,8 @@ public final class Rewording {
                         trace.visibility(),
                         trace.aftermath(),
                         trace.reasons(),
-                        trace.log()),
+                        trace.log(),
+trace.journal()),
                 run.messages(),
                 run.faults().stream().map(Rewording::report).toList(),
                 run.draws(),
@@ -90,7 +91,7 @@ public final class Rewording {
                 old.links(),
                 old.number(),
                 old.planned(),
-                old.type());
+                old.type(), words(old.label()));
     }
 
     /** Other words for roles, and other names for a protocol's own fields. */
@@ -155,7 +156,7 @@ public final class Rewording {
     }
 
     private static FaultDescription description(FaultDescription old) {
-        return new FaultDescription(old.type(), old.parties(), words(old.sentence()), old.lies());
+        return new FaultDescription(old.type(), old.parties(), words(old.sentence()), old.lies(), words(old.label()));
     }
 
     /** Requests and responses belong to no protocol, and code knows them by their classes. */

@@ -1,5 +1,7 @@
 package dev.anachron.engine;
 
+import dev.anachron.trace.JournalEntry;
+
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.network.Fate;
@@ -24,6 +26,8 @@ final class CauseRecorder {
     private static final int LINE_LENGTH = 1_000;
 
     private final List<LogLine> log = new ArrayList<>();
+
+private final List<JournalEntry> journal = new ArrayList<>();
 
     /** By the id of a message under way, what its next delivery has met. */
     private final SortedMap<Long, Disturbance> underWay = new TreeMap<>();
@@ -97,4 +101,12 @@ final class CauseRecorder {
     List<Reason> reasons() {
         return Collections.unmodifiableList(reasons);
     }
+
+void step(long atNanos, NodeId node, int cause, Effects.Step one) {
+if (journal.size() < JournalEntry.AT_MOST) {
+journal.add(new JournalEntry(journal.size(), atNanos, node, cause, one.attempt(), one.step()));
+}
+}
+
+List<JournalEntry> journal() { return Collections.unmodifiableList(journal); }
 }

@@ -1,5 +1,13 @@
 package dev.anachron.engine;
 
+import java.util.ArrayList;
+
+import dev.anachron.spi.internal.AttemptId;
+import java.util.List;
+import dev.anachron.spi.internal.TransactionStep;
+
+import dev.anachron.spi.internal.Journal;
+
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -16,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The effects that one handler asked for, until the engine applies them. A process does one thing at a time, so it
  * reuses one object and its arrays; elements beyond a count are left over from earlier handlers.
  */
-final class Effects implements Outbox {
+final class Effects implements Outbox, Journal {
     static final long CANCEL = -1;
 
     /**
@@ -67,7 +75,13 @@ final class Effects implements Outbox {
         }
     }
 
-    private final Pool pool;
+    /** A step of a transaction, for the journal. */
+record Step(AttemptId attempt, TransactionStep step) {}
+
+/** Null for none, as in most runs. */
+@Nullable List<Step> steps;
+
+private final Pool pool;
     /** Those of the latest handler until its effects are applied. */
     Lists lists = Lists.NONE;
 
@@ -123,6 +137,7 @@ final class Effects implements Outbox {
         messageCount = 0;
         timerCount = 0;
         factCount = 0;
+steps = null;
         if (lists != Lists.NONE) {
             pool.give(lists);
             lists = Lists.NONE;
@@ -207,7 +222,16 @@ final class Effects implements Outbox {
         return process != null && process.keepsLog();
     }
 
-    private void explain(Reason.Kind kind, NodeId asker, Described why) {
+    @Override
+public boolean keepsSteps() { return keepsLog(); }
+
+@Override
+public void add(AttemptId attempt, TransactionStep step) {
+if (steps == null) { steps = new ArrayList<>(); }
+steps.add(new Step(attempt, step));
+}
+
+private void explain(Reason.Kind kind, NodeId asker, Described why) {
         need(asker, "node or client that asked");
         need(why, "reason");
         if (process != null) {

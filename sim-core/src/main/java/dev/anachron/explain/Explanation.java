@@ -65,8 +65,10 @@ public final class Explanation {
             return List.of();
         }
         Causes causes = Waits.isAbout(subject) ? WaitStories.ofToldWaits(subject, run, found) : found;
-        List<Claim> claims =
-                new ArrayList<>(Waits.isAbout(subject) ? WaitStories.ofWaits(subject, run, causes) : List.of());
+        List<Claim> claims = new ArrayList<>(TransactionStories.of(subject, verdict, run, causes));
+        if (claims.isEmpty() && Waits.isAbout(subject)) {
+            claims.addAll(WaitStories.ofWaits(subject, run, causes));
+        }
         if (claims.isEmpty()) {
             claims.addAll(ofEvidence(subject, verdict, run, causes));
         }

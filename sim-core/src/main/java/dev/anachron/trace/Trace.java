@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param aftermath the data on disks at the end, and the traitors
  * @param reasons why nodes refused or waited, in the order of time; empty unless all events were kept
  * @param log the lines that nodes logged, likewise
+ * @param journal the first steps of transactions, likewise
  */
 public record Trace(
         Events events,
@@ -30,7 +31,8 @@ public record Trace(
         Visibility visibility,
         Aftermath aftermath,
         List<Reason> reasons,
-        List<LogLine> log) {
+        List<LogLine> log,
+ List<JournalEntry> journal) {
     /** For a history without a trace. */
     public static final Trace NONE = new Trace(List.of(), "");
 
@@ -38,7 +40,7 @@ public record Trace(
 
     /** A trace without traitors, reasons and logs, and with all nodes up at the end. */
     public Trace(Events events, String hash, Shards shards) {
-        this(events, hash, shards, Visibility.NONE, Aftermath.NONE, List.of(), List.of());
+        this(events, hash, shards, Visibility.NONE, Aftermath.NONE, List.of(), List.of(), List.of());
     }
 
     public Trace(List<TraceEvent> events, String hash) {
@@ -47,17 +49,22 @@ public record Trace(
 
     /** The same trace with these measurements. */
     public Trace with(Visibility measured) {
-        return new Trace(events, hash, shards, measured, aftermath, reasons, log);
+        return new Trace(events, hash, shards, measured, aftermath, reasons, log, journal);
     }
 
     /** The same trace with this state at the end. */
     public Trace with(Aftermath found) {
-        return new Trace(events, hash, shards, visibility, found, reasons, log);
+        return new Trace(events, hash, shards, visibility, found, reasons, log, journal);
     }
 
     /** The same trace with these words of its nodes. */
     public Trace with(List<Reason> given, List<LogLine> logged) {
-        return new Trace(events, hash, shards, visibility, aftermath, given, logged);
+        return new Trace(events, hash, shards, visibility, aftermath, given, logged, journal);
+    }
+
+    /** The same trace with these steps of transactions. */
+    public Trace withJournal(List<JournalEntry> steps) {
+        return new Trace(events, hash, shards, visibility, aftermath, reasons, log, steps);
     }
 
     /** A trace that has only a hash, since its events were not kept. */
@@ -82,7 +89,8 @@ public record Trace(
                         .toList(),
                 log.stream()
                         .filter(line -> !shards.isElsewhere(line.node(), shard))
-                        .toList());
+.toList(),
+journal);
     }
 
     /** One trace per shard; the whole trace if the cluster is not divided. */

@@ -1,5 +1,7 @@
 package dev.anachron.protocol.transactions;
 
+import dev.anachron.spi.internal.TransactionStep;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
@@ -147,7 +149,8 @@ final class Coordinator {
             refuse(request, new Reason.Forgotten(), out);
         } else if (!wasRefused(request)) {
             if (current != null) {
-                abort(current, null, out); // its client has given up
+                Steps.aborted(current, TransactionStep.Ground.GIVEN_UP, out);
+abort(current, null, out); // its client has given up
             }
             begin(new Running(request, transaction, clock.nowNanos()), out);
         }
@@ -193,6 +196,7 @@ final class Coordinator {
     private boolean takeSnapshot(Running one, Outbox out) {
         if (oracle.isHere()) {
             one.snapshot = oracle.now();
+Steps.snapshot(one, rules, out);
             return true;
         }
         out.setTimer(new TooLate(one.ticket), patienceNanos);
@@ -217,6 +221,7 @@ final class Coordinator {
             commit(one, time.time(), out);
         } else if (one.snapshot == Branch.NO_SNAPSHOT) {
             one.snapshot = time.time();
+Steps.snapshot(one, rules, out);
             next(one, out);
         }
     }
@@ -231,14 +236,16 @@ final class Coordinator {
             }
             one.next++;
             if (statement instanceof Statement.Wait wait) {
+Steps.add(one.ticket, new TransactionStep.Slept(wait.nanos()), out);
                 out.setTimer(new NextStatement(one.ticket), Math.max(1, wait.nanos()));
                 return;
             } else if (!(statement instanceof Statement.OnlyIf only)) {
                 ask(one, one.resolved(statement), out);
                 return;
-            } else if (!only.allows(one.sum())) {
-                break;
-            }
+            } else {
+Steps.add(one.ticket, new TransactionStep.Compared(only, one.sum()), out);
+if (!only.allows(one.sum())) { break; }
+}
         }
         end(one, out);
     }
@@ -305,13 +312,15 @@ final class Coordinator {
         }
         boolean writes = here.writes(one.ticket);
         long time = writes && rules.snapshots() ? oracle.next(0, out) : oracle.now();
-        one.number(here.commitHere(one.ticket, time, out));
+        Steps.committed(one.ticket, time, false, rules, out);
+one.number(here.commitHere(one.ticket, time, out));
         answer(one, out);
     }
 
     /** Two-phase commit: first all participants vote. */
     private void prepare(Running one, Outbox out) {
         one.prepares = true;
+Steps.add(one.ticket, new TransactionStep.Prepared(List.copyOf(one.participants)), out);
         one.awaited.addAll(one.participants);
         out.setTimer(new TooLate(one.ticket), patienceNanos);
         for (NodeId participant : List.copyOf(one.participants)) {
@@ -341,7 +350,9 @@ final class Coordinator {
             reasons.waitsForClocks(one.ticket.client(), out);
             long time = oracle.next(one.after, out);
             out.cancelTimer(new TooLate(one.ticket));
-            out.setTimer(new TimeIsPast(one.ticket, time), Math.max(1, oracle.untilPast(time)));
+            long waitNanos = Math.max(1, oracle.untilPast(time));
+Steps.add(one.ticket, new TransactionStep.CommitWait(waitNanos), out);
+out.setTimer(new TimeIsPast(one.ticket, time), waitNanos);
         } else if (oracle.isHere()) {
             commit(one, oracle.next(one.after, out), out);
         } else {
@@ -362,8 +373,8 @@ final class Coordinator {
             waitsForOthers(one, out);
             return;
         }
-        if (!writers.isEmpty()) {
-            decided.put(one.ticket, new Decision(time, new ArrayList<>(writers)));
+        Steps.committed(one.ticket, time, !writers.isEmpty(), rules, out);
+if (!writers.isEmpty()) { decided.put(one.ticket, new Decision(time, new ArrayList<>(writers)));
             if (rules.logsDecisions()) {
                 out.save(new Decided(one.ticket, time, writers));
             }
@@ -375,8 +386,10 @@ final class Coordinator {
 
     private void beginCommitWait(Ticket ticket, long time, Outbox out) {
         if (rules.overlapsCommitWait() && oracle.untilPast(time) > 0) {
-            inCommitWait.add(ticket);
-            out.setTimer(new CommitWait(ticket), oracle.untilPast(time));
+            long waitNanos = oracle.untilPast(time);
+Steps.add(ticket, new TransactionStep.CommitWait(waitNanos), out);
+inCommitWait.add(ticket);
+            out.setTimer(new CommitWait(ticket), waitNanos);
         }
     }
 
@@ -492,7 +505,8 @@ final class Coordinator {
         if (decision != null) {
             wire.send(from, new Commit(ticket, decision.time()), out);
         } else if (find(ticket) == null) {
-            wire.send(from, new Abort(ticket), out);
+            Steps.add(ticket, new TransactionStep.PresumedAbort(from), out);
+wire.send(from, new Abort(ticket), out);
         }
     }
 

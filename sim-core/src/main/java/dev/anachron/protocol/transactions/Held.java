@@ -1,5 +1,10 @@
 package dev.anachron.protocol.transactions;
 
+import dev.anachron.spi.internal.AttemptId;
+import dev.anachron.spi.internal.TransactionStep;
+
+import dev.anachron.spi.internal.Journal;
+
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Durable;
@@ -14,7 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The effects of a leader's step. They wait until a majority has the records of the step and of all earlier ones. */
-final class Held implements Outbox {
+final class Held implements Outbox, Journal {
     private final Sender sender;
     private final Outbox now;
     private final transient Leaders leaders;
@@ -100,4 +105,12 @@ final class Held implements Outbox {
     public void note(Fact fact) {
         effects.add(out -> out.note(fact));
     }
+
+@Override
+public boolean keepsSteps() { return Steps.areKept(now); }
+
+@Override
+public void add(AttemptId attempt, TransactionStep step) {
+effects.add(out -> ((Journal) out).add(attempt, step));
+}
 }

@@ -1,5 +1,7 @@
 package dev.anachron.protocol.transactions;
 
+import dev.anachron.spi.internal.TransactionStep;
+
 import dev.anachron.base.Action;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps a node's objects, and executes the statements of transactions on them. */
 final class Participant {
-    private final Rules rules;
+    final Rules rules;
     final transient Reasons reasons;
     private final LocalClock clock;
     private final Wire wire;
@@ -111,6 +113,7 @@ final class Participant {
                 && !branch.prepared) {
             branch.snapshot = rules.commonSnapshots() ? ask.snapshot() : table.latest();
             latestRead = Math.max(latestRead, branch.snapshot);
+Steps.snapshot(branch, rules, out);
         }
         if (branch.step >= ask.step() || branch.prepared) {
             return; // a copy of the message
@@ -132,6 +135,7 @@ final class Participant {
     }
 
     private void waitFor(Lock lock, Outbox out) {
+Steps.waited(lock, locks, out);
         if (deadlocks.searchesAtOnce()) {
             endDeadlocks(lock.owner(), out);
         }
@@ -149,7 +153,8 @@ final class Participant {
     private void endDeadlocks(Ticket waiter, Outbox out) {
         deadlocks.victim(waiter, locks, branches).ifPresent(victim -> {
             String with = locks.blockersOf(victim.ticket).first().text();
-            stop(victim, new Reason.Deadlock(with), out);
+            Steps.victim(victim.ticket, locks, out);
+stop(victim, new Reason.Deadlock(with), out);
             endDeadlocks(waiter, out); // it may be part of another cycle
         });
     }
@@ -211,7 +216,8 @@ final class Participant {
         } else if (statement instanceof Statement.ReadAll && !rules.conditionsLock()) {
             next = locks.releaseCondition(branch.ticket, actions);
         }
-        note(branch.ticket, new Progress.Did(actions), out);
+        Steps.executed(branch.ticket, statement, actions, rules, out);
+note(branch.ticket, new Progress.Did(actions), out);
         wire.send(
                 branch.coordinator,
                 new Executed(branch.ticket, branch.step, branch.id, actions),
@@ -371,7 +377,8 @@ final class Participant {
             drop(ticket, out); // "read-only" vote: there is nothing left to decide here
         } else {
             branch.prepared = true;
-            if (rules.logsVotes()) {
+            Steps.add(ticket, new TransactionStep.Voted(coordinator, rules.logsVotes()), out);
+if (rules.logsVotes()) {
                 out.save(new Voted(ticket, coordinator, writes, changes(branch)));
                 if (current) {
                     out.save(new Watched(
@@ -421,8 +428,10 @@ final class Participant {
         Branch branch = branches.get(ticket);
         if (branch != null && branch.prepared) {
             apply(branch, time, changes(branch), out);
-        }
-        if (!rules.replicates()) {
+        } else {
+Steps.add(ticket, new TransactionStep.CommitIgnored(), out);
+}
+if (!rules.replicates()) {
             wire.send(coordinator, new Committed(ticket), out);
         }
     }
@@ -430,8 +439,8 @@ final class Participant {
     void abort(Ticket ticket, Outbox out) {
         Branch branch = branches.get(ticket);
         if (branch != null && branch.prepared) {
-            out.save(new Dropped(ticket));
-        }
+            out.save(new Dropped(ticket)); }
+if (branch != null) {Steps.add(ticket, new TransactionStep.RolledBack(), out);}
         drop(ticket, out);
     }
 
@@ -454,6 +463,7 @@ final class Participant {
     }
 
     private void apply(Branch branch, long time, List<Change> changes, Outbox out) {
+if (Steps.areKept(out)) {Steps.add(branch.ticket, new TransactionStep.Applied(numbered(branch)), out);}
         if (!changes.isEmpty()) {
             out.save(new Applied(branch.ticket, time, changes));
         } else if (branch.prepared) {

@@ -1,5 +1,7 @@
 package dev.anachron.protocol.transactions;
 
+import dev.anachron.spi.internal.TransactionStep;
+
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -55,11 +57,13 @@ final class Reasons {
     }
 
     void aborts(Running one, Reason why, Outbox out) {
+Steps.aborted(one, why, out);
         out.refuses(
                 one.ticket.client(), to -> to.value("it aborted the transaction, " + because(why)));
     }
 
     void abortsByMajority(Running one, Outbox out) {
+Steps.aborted(one, TransactionStep.Ground.MAJORITY, out);
         out.refuses(
                 one.ticket.client(),
                 to -> to.word(
@@ -67,6 +71,7 @@ final class Reasons {
     }
 
     void abortsLate(Running one, Outbox out) {
+Steps.aborted(one, TransactionStep.Ground.TIME_OUT, out);
         out.refuses(
                 one.ticket.client(),
                 to -> to.value("it aborted the transaction after waiting "
@@ -125,9 +130,8 @@ final class Reasons {
     }
 
     void waitsForDecision(Branch branch, boolean ofMajority, Outbox out) {
-        if (!ofMajority && branch.coordinator.equals(self)) {
-            return;
-        }
+        if (!ofMajority && branch.coordinator.equals(self)) { return; }
+Steps.add(branch.ticket, new TransactionStep.Inquired(ofMajority), out);
         out.waits(
                 branch.ticket.client(),
                 to -> to.value("the decision of "
@@ -136,6 +140,7 @@ final class Reasons {
     }
 
     void abandons(Branch branch, Outbox out) {
+Steps.add(branch.ticket, new TransactionStep.Abandoned(branch.coordinator), out);
         out.refuses(
                 branch.ticket.client(),
                 to -> to.value("it dropped the transaction, since its coordinator "

@@ -1,5 +1,7 @@
 package dev.anachron.protocol.transactions;
 
+import dev.anachron.spi.internal.TransactionStep;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.protocol.transactions.Locks.Lock;
 import dev.anachron.protocol.transactions.Register.Outcome;
@@ -77,6 +79,7 @@ final class TransactionsNode implements Node {
 
     /** A majority has accepted an outcome, and all nodes learn it. */
     private void decided(Ticket ticket, Outcome outcome, Outbox out) {
+if (outcome.commits()) { Steps.committed(ticket, outcome.time(), true, participant.rules, out); } else {Steps.add(ticket, new TransactionStep.AbortChosen(), out);}
         TransactionMessage decision =
                 outcome.commits() ? new Commit(ticket, outcome.time()) : new Abort(ticket);
         nodes.forEach(node -> send(node, decision, out));

@@ -1,0 +1,5 @@
+/** What built-in protocols record for stories. It is not part of the public API. */
+@NullMarked
+package dev.anachron.spi.internal;
+
+import org.jspecify.annotations.NullMarked;
