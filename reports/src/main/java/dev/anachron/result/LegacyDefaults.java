@@ -1,5 +1,7 @@
 package dev.anachron.result;
 
+import dev.anachron.picture.model.Drawing;
+
 import com.fasterxml.jackson.annotation.JacksonInject;
 import dev.anachron.page.Lesson;
 import dev.anachron.page.PageView;
@@ -31,6 +33,7 @@ final class LegacyDefaults extends JacksonAnnotationIntrospector {
             Map.entry(VariantHeadline.class, VariantHeadline.NONE),
             Map.entry(TransactionCost.class, TransactionCost.NONE),
             Map.entry(SummaryPicture.class, SummaryPicture.NONE),
+            Map.entry(Drawing.class, Drawing.NONE),
             Map.entry(Lesson.class, Lesson.NONE),
             Map.entry(Caption.class, Caption.NONE),
             Map.entry(Parties.class, Parties.NONE),

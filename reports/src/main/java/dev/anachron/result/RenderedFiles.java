@@ -1,12 +1,16 @@
 package dev.anachron.result;
 
+import dev.anachron.page.FirstPicture;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.TimelineFile;
 import dev.anachron.page.VariantView;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.page.VariantView.Timeline;
-import dev.anachron.picture.figure.Figure;
+
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.render.ContactSheet;
 import dev.anachron.picture.render.Svg;
@@ -58,11 +62,16 @@ public final class RenderedFiles {
         RenderedFiles rendered = new RenderedFiles(rendering);
         // Pictures of all variants come first.
         String scenario = page.imprint().source();
-        rendered.add("", scenario, page.pictures());
+        Map<String, Supplier<Drawing>> common = new LinkedHashMap<>();
+        if (FirstPicture.isIn(page)) {
+            common.put(Rendering.WHY, () -> FirstPicture.slide(page).drawing());
+        }
+        common.putAll(drawings(page.pictures(), scenario));
+        rendered.add("", common);
         boolean several = page.variants().size() > 1;
         for (VariantView variant : page.variants()) {
             String folder = several ? variant.row().name() + "/" : "";
-            rendered.add(folder, scenario, variant.charts());
+            rendered.add(folder, drawings(variant.charts(), scenario));
             rendered.add(folder, variant.timeline());
         }
         rendered.addSheet();
@@ -85,27 +94,24 @@ public final class RenderedFiles {
                 .toList();
     }
 
-    private void add(String folder, String source, List<Picture> pictures) {
-        List<Picture> chosen = pictures.stream()
-                .filter(picture -> rendering.has(picture.name()))
-                .toList();
-        List<ContactSheet.Slide> slides = sheet.add(chosen.stream()
-                .<Supplier<Drawing>>map(picture -> () -> picture.figure().drawing(source))
-                .toList());
+    private static Map<String, Supplier<Drawing>> drawings(List<Picture> pictures, String source) {
+        Map<String, Supplier<Drawing>> byName = new LinkedHashMap<>();
+        pictures.forEach(picture -> byName.put(picture.name(), () -> picture.figure().drawing(source)));
+        return byName;
+    }
+
+    private void add(String folder, Map<String, Supplier<Drawing>> drawings) {
+        var chosen = drawings.entrySet().stream().filter(one -> rendering.has(one.getKey())).toList();
+        List<ContactSheet.Slide> slides = sheet.add(chosen.stream().map(Map.Entry::getValue).toList());
         for (int i = 0; i < chosen.size(); i++) {
-            add(folder, source, chosen.get(i), slides.get(i));
+            add(folder, chosen.get(i).getKey(), chosen.get(i).getValue(), slides.get(i));
         }
     }
 
-    private void add(String folder, String source, Picture picture, ContactSheet.Slide slide) {
-        Figure figure = picture.figure();
-        files.put(
-                path(folder, picture.name(), "png"), Content.later(() -> Content.of(slide.png())));
+    private void add(String folder, String name, Supplier<Drawing> drawing, ContactSheet.Slide slide) {
+        files.put(path(folder, name, "png"), Content.later(() -> Content.of(slide.png())));
         if (rendering.svg()) {
-            files.put(
-                    path(folder, picture.name(), "svg"),
-                    Content.later(
-                            () -> Content.of(Svg.render(figure.drawing(source), picture.name()))));
+            files.put(path(folder, name, "svg"), Content.later(() -> Content.of(Svg.file(drawing.get(), name))));
         }
     }
 

@@ -20,6 +20,9 @@ public record Rendering(boolean page, List<String> charts, boolean svg, boolean 
     /** Timelines are part of the page. As a separate file, a timeline can only be SVG. */
     public static final String TIMELINE = "timeline";
 
+    /** The picture of the first screen, with question and answer. */
+    static final String WHY = "why";
+
     public static final Rendering NOTHING = new Rendering(false, List.of(), false, false);
 
     /** The default. */
@@ -34,7 +37,7 @@ public record Rendering(boolean page, List<String> charts, boolean svg, boolean 
         Stream<String> charts = Stream.concat(
                 Charts.ALL.stream().map(Chart::name),
                 Comparisons.ALL.stream().map(Comparison::name));
-        return Stream.concat(charts, Stream.of(TIMELINE)).toList();
+        return Stream.concat(charts, Stream.of(TIMELINE, WHY)).toList();
     }
 
     boolean has(String chart) {

@@ -1,5 +1,8 @@
 package dev.anachron.result;
 
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Style;
+
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -52,7 +55,7 @@ public final class ReportJson {
             .addMixIn(VariantRow.Expected.class, ExpectedKeys.class)
             .addMixIn(Written.class, Line.class)
             .addMixIn(Axis.class, Kind.class)
-            .addMixIn(Series.class, Kind.class)
+            .addMixIn(Series.class, Kind.class).addMixIn(Mark.class, Kind.class).addMixIn(Style.class, Kind.class)
             .addMixIns(PageDataWriter.ROWS.stream()
                     .collect(Collectors.toMap(type -> type, type -> Row.class)))
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
