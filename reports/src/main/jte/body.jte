@@ -3,12 +3,14 @@
 @param PageView page
 @param String index = ""
 <header class="answer">
+@if(!page.imprint().recorded())<a class="watch" href="#${page.shown().row().anchor()}">▶ Watch it step by step</a>@endif
 <p class="kicker">@if(!index.isEmpty())<a href="${index}">All scenarios</a> · @endif${index.isEmpty() ? "Anachron report · " : ""}${page.imprint().scenario()}</p>
 <h1>${page.question()}</h1>
-@if(!page.story().isEmpty())<p class="cast">@for(var part : ForSupport.of(page.storyParts()))@if(part.getIndex() % 2 == 1)<code>${part.get()}</code>@else${part.get()}@endif@endfor</p>@endif
+@if(!page.storyRest().isEmpty())<details class="cast"><summary>@template.prose(text = page.storyOpening())</summary>@template.prose(text = page.storyRest())</details>
+@elseif(!page.story().isEmpty())<p class="cast">@template.prose(text = page.story())</p>@endif
 @template.reply(page = page)
-@template.words(words = page.words())
 @template.glance(variant = page.shown(), named = page.shown() != page.variants().get(0))
+@template.words(words = page.words())
 @if(page.imprint().recorded())
 @template.historypicture(variant = page.shown(), transactions = page.transactions())
 @endif

@@ -1,3 +1,4 @@
+@import dev.anachron.base.Counts
 @import dev.anachron.page.Inlined
 @import dev.anachron.page.ManualPage
 @import dev.anachron.page.SiteView
@@ -32,7 +33,7 @@
 </header>
 <nav aria-label="Sections">
 @if(page.isIndex())
-@if(!page.chapters().isEmpty())<a href="#course">${page.lessons()} lessons</a>@endif
+@if(!page.chapters().isEmpty())<a href="#course">${Counts.of(page.lessons(), "lesson")}</a>@endif
 @if(!page.advice().isEmpty())<a href="#choose">What is your data?</a>@endif
 @if(page.asks())<a href="#questions">Exam questions</a>@endif
 @endif

@@ -10,7 +10,8 @@
 <section class="variant${pictured ? " shown" : variant.row().mark().wrong() ? " also" : ""}" id="${id}">
 <h2>${variant.row().name()} @template.outcome(row = variant.row())</h2>
 @if(!variant.row().story().isEmpty())<p class="about">${variant.row().story()}</p>@endif
-@if(!variant.row().changes().isEmpty())<p class="changes">Changed: @for(var change : variant.row().changes())<code>${change}</code> @endfor</p>@endif
+@if(!variant.row().distinction().phrases().isEmpty())<p class="changes">${variant.row().distinction().sentence()}</p>
+@elseif(!variant.row().changes().isEmpty())<p class="changes">Changed: @for(var change : variant.row().changes())<code>${change}</code> @endfor</p>@endif
 @if(!variant.row().vacuous().isEmpty())<aside class="vacuous" aria-label="Vacuous run">
 <p class="flag">⚠ Vacuous: this run proves less than it seems to.</p>
 <ul>
@@ -171,7 +172,7 @@
 <h3>What the scenario expects</h3>
 <ul class="expected">
 @for(var expected : variant.row().expectations())
-<li>@template.badge(badge = expected.badge())<span>${expected.text()} <span class="small">actual: ${expected.measured()}</span>@if(expected.idle())<span class="flag">⚠ nothing tested it</span>@endif</span></li>
+<li>@template.badge(badge = expected.badge())<span>${expected.words()} <span class="small">actual: ${expected.measured()}</span>@if(expected.idle())<span class="flag">⚠ nothing tested it</span>@endif</span></li>
 @endfor
 </ul>
 @endif

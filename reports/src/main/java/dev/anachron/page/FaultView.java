@@ -33,7 +33,7 @@ public record FaultView(
         SortedMap<String, Long> meanwhile = new TreeMap<>(effects);
         meanwhile.keySet().removeAll(fault.effects().keySet());
         return new FaultView(
-                fault.what(),
+                fault.label(),
                 SimTime.moment(fault.atNanos()),
                 until(run, fault, SimTime.moment(fault.untilNanos())),
                 fault.hadEffect() ? Badge.good("took effect") : Badge.bad("touched nothing"),

@@ -1,5 +1,8 @@
 package dev.anachron.page;
 
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Narrator;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -60,8 +63,33 @@ record Focus(
      */
     static Optional<Focus> of(Judged judged, Subject subject, VariantHeadline mark) {
         return of(judged, subject)
-                .filter(focus ->
-                        !mark.good() || judged.expectsBroken(focus.finding().checker()));
+                .filter(focus -> !mark.good() || judged.expectsBroken(focus.finding().checker()))
+                .filter(focus -> !focus.isBareNumber(judged))
+                .or(() -> incident(judged, subject).map(finding -> of(finding, judged)));
+    }
+
+    /** An expectation such as "latency above 0 ms" counts as a broken limit, but there may be nothing to tell. */
+    private boolean isBareNumber(Judged judged) {
+        return isNumber(judged) && wrong == null && !judged.hasStory(finding);
+    }
+
+    /** Whether it is about a measure, not about a promise. */
+    boolean isNumber(Judged judged) {
+        return Findings.measured(judged, finding.checker()).isPresent();
+    }
+
+    /** Whether a promise broke or an error happened, as opposed to a wait or a cost. */
+    boolean isError(Judged judged) {
+        return !isNumber(judged) || Phrases.counts(finding.checker());
+    }
+
+    /** An outage or an abort, which answers "What happens?" although it breaks nothing. */
+    static Optional<Finding> incident(Judged judged, Subject subject) {
+        boolean open = subject.name().equals(Subject.OUTCOME);
+        if (open && VariantHeadline.outageNanos(judged) > 0) {
+            return judged.explainedNumber(Subject.OUTAGE);
+        }
+        return open || subject.name().equals("aborts") ? judged.explainedNumber("aborts") : Optional.empty();
     }
 
     /** The violation of the promise that the question is about, or else another one. */
@@ -79,7 +107,7 @@ record Focus(
     }
 
     /** Whether the scenario or the command is about the main violation. */
-    private static boolean isAboutMain(Judged judged) {
+    static boolean isAboutMain(Judged judged) {
         return judged.blame() != null || judged.mostTelling()
                 .filter(finding -> !judged.met() || judged.expectsBroken(finding.checker()))
                 .isPresent();
@@ -180,8 +208,17 @@ record Focus(
 
     /** The steps of the story; the evidence if there is none. */
     List<Evidence> steps(Judged judged) {
-        List<Evidence> steps = judged.story(finding);
+        // The faults behind a number are only looked for if an expectation limits it.
+        boolean blamed = !isNumber(judged) || judged.limits().stream().anyMatch(one -> one.checker().equals(finding.checker()));
+        List<Evidence> steps = new Narrator(judged.dossier()).sentences(judged.claims(finding).stream()
+                .filter(claim -> blamed || !(claim instanceof Conclusion.Cause))
+                .toList());
         return steps.isEmpty() ? finding.verdict().evidence() : steps;
+    }
+
+    /** The verdict in one line. That of a number names its subject itself. */
+    String heading(Judged judged) {
+        return (isNumber(judged) ? "" : finding.checker() + ": ") + finding.verdict().reason();
     }
 
     /** The stretch to enlarge. */

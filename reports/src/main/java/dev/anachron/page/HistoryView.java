@@ -70,7 +70,7 @@ public final class HistoryView {
 
     private VariantView section() {
         return new VariantView(
-                VariantRow.of(judged, ANCHOR, answer.explained().checker(), answer.mark()),
+                VariantRow.of(judged, ANCHOR, answer.explained().checker(), answer.mark(), Distinction.NONE),
                 counts(),
                 proof(),
                 List.of(),

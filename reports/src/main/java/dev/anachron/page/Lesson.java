@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.check.measure.Waits;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run.FaultReport;
@@ -122,7 +124,14 @@ public record Lesson(List<Question> questions) {
     private static Optional<Question> decisive(
             Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept) {
         if (focus != null) {
-            return Optional.of(broken(judged, focus, why));
+            // A number is no promise, and a slow answer is no wrong one.
+            Operation wrong = focus.wrong();
+            if (focus.isNumber(judged) && wrong == null) {
+                return quiet(judged).or(() -> Optional.of(broken(judged, focus, why)));
+            }
+            return Optional.of(wrong != null && wrong.ok() && wrong.isRead() && Waits.isAbout(focus.finding().checker())
+                    ? answered(judged, wrong, focus.finding().verdict().reason())
+                    : broken(judged, focus, why));
         }
         return why.steps().stream()
                 .findFirst()

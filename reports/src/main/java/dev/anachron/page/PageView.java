@@ -38,6 +38,9 @@ public record PageView(
      */
     private static final long EVENTS_AT_MOST = 150_000;
 
+    /** The characters of about two lines. */
+    private static final int SHORT_STORY = 300;
+
     /** The data that are needed to create the page again. */
     public record Imprint(
             String scenario, String seed, String version, String command, Origin origin) {
@@ -112,10 +115,14 @@ public record PageView(
         return variants.stream().anyMatch(variant -> variant.row().hasTransactions());
     }
 
-    /** The story in parts, of which every second one was between backquotes. */
-    public List<String> storyParts() {
-        String[] parts = story.split("`", -1);
-        return parts.length % 2 == 1 ? List.of(parts) : List.of(story);
+    /** The first sentences of the story, which leave room for the answer and the picture. */
+    public String storyOpening() {
+        return story.length() <= SHORT_STORY ? story : Texts.opening(story, SHORT_STORY);
+    }
+
+    /** The rest of the story, which opens on request. */
+    public String storyRest() {
+        return story.substring(storyOpening().length()).strip();
     }
 
     /** Whether a node was elected in any variant. */
@@ -166,8 +173,7 @@ public record PageView(
                             report.commandOfAll(),
                             report.sets(),
                             events,
-                            report.scenario().told(),
-                            saved);
+                            report.scenario().told(), saved, Distinction.of(judged, report));
                     VariantHeadline mark = VariantHeadline.of(judged, subject, report);
                     return VariantView.of(judged, scene, promise, subject, mark, reference, films);
                 })
@@ -193,7 +199,15 @@ public record PageView(
                 subject,
                 reply,
                 SidesView.of(report),
-                SubjectSelector.choice(report, subject, variants));
+                pictured(report, subject, variants));
+    }
+
+    /** A derived answer tells of one variant, so the picture must show that one. */
+    private static SubjectSelector.Choice pictured(Report report, Subject subject, List<VariantView> variants) {
+        if (!AuthorTemplates.of(report, subject).isEmpty()) {
+            return SubjectSelector.choice(report, subject, variants);
+        }
+        return new SubjectSelector.Choice(variants.get(DerivedAnswer.mainVariant(report, subject)).row().anchor());
     }
 
     private static Badge met(Report report) {

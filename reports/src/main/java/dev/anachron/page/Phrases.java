@@ -29,7 +29,8 @@ final class Phrases {
 
     /** The words of {@link #NUMBERS} after a 1, if they differ. */
     private static final Map<String, String> SINGULAR = Map.of(
-            "elections", "election won",
+            "aborts", "attempt aborted",
+"elections", "election won",
             "refused-writes", "write refused",
             "woken-at-once", "client woken at once",
             "messages-per-operation", "message per operation",
@@ -41,7 +42,9 @@ final class Phrases {
             Map.entry("availability", "of the time available"),
             Map.entry("unavailable-for", "without an answer"),
             Map.entry("converged-after", "until all was well again"),
-            Map.entry("elections", "elections won"),
+            Map.entry("aborts", "attempts aborted"),
+Map.entry("longest-queue", "in the longest queue"),
+Map.entry("elections", "elections won"),
             Map.entry("refused-writes", "writes refused"),
             Map.entry("wake-ups", "wake-ups"),
             Map.entry("woken-at-once", "clients woken at once"),

@@ -1,10 +1,7 @@
 package dev.anachron.page;
 
 
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Narrator;
 
-import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
@@ -13,12 +10,8 @@ import dev.anachron.scenario.Sentence;
 import dev.anachron.scenario.Told;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -60,7 +53,7 @@ public record Reply(String word, List<Part> parts, String more) {
 
     /**
      * The answer of the scenario's author if the run confirms it; otherwise one derived from the
-     * variants' marks.
+     * runs.
      */
     public static Reply of(Report report, Subject subject) {
         if (report.variants().isEmpty()) {
@@ -82,90 +75,14 @@ public record Reply(String word, List<Part> parts, String more) {
         return new Reply(first.substring(0, end), rest, "");
     }
 
-    /** Variants with the same outcome. */
-    private record Group(VariantHeadline mark, String text, boolean wrong, List<String> names) {}
-
-    /**
-     * One sentence for each result, with the variants that had it. Variants with errors come first.
-     */
     private static Reply derived(Report report, Subject subject) {
-        ReportSummary summary = new ReportSummary(report);
-        Judged main = summary.mainVariant();
-        List<Claim> story = summary.story(main).map(one -> main.claims(one.finding())).orElse(List.of());
-        Narrator narrator = new Narrator(main.dossier());
-        Optional<String> outcome = narrator.outcome(story);
-        if (outcome.isPresent()) {
-            String cause = narrator.cause(story).map(clause -> ", because " + clause).orElse("");
-            return new Reply("", List.of(new Part(outcome.get() + cause + ".", "")), "");
-        }
-        Map<String, Group> groups = new LinkedHashMap<>();
-        for (Judged judged : report.variants()) {
-            VariantHeadline mark = VariantHeadline.of(judged, subject, report);
-            String harm = harm(judged, subject, mark);
-            boolean wrong = mark.wrong() || !harm.isEmpty();
-            groups.computeIfAbsent(
-                            mark.brief() + harm,
-                            text -> new Group(mark, text, wrong, new ArrayList<>()))
-                    .names()
-                    .add(judged.variant().name());
-        }
-        List<Group> ordered = groups.values().stream()
-                .sorted(Comparator.comparing(group -> !group.wrong()))
-                .toList();
-        boolean counts = Phrases.counts(subject.name());
-        List<Part> parts = new ArrayList<>();
-        for (Group group : ordered) {
-            VariantHeadline mark = group.mark();
-            boolean first = parts.isEmpty();
-            boolean none = !first && counts && !group.wrong() && mark.value().equals("0");
-            parts.add(new Part(first ? "" : "; ", ""));
-            parts.add(new Part(
-                    first ? Texts.capital(group.text()) : none ? "none" : group.text(),
-                    group.wrong() ? "wrong" : ""));
-            if (report.variants().size() > 1) {
-                parts.add(new Part(" in " + Texts.names(group.names()), ""));
-            }
-        }
-        parts.add(new Part(".", ""));
         VariantHeadline written = VariantHeadline.of(report.variants().get(0), subject, report);
-        return new Reply(word(report, written), parts, more(report, subject));
-    }
-
-    /** The clause for grave harm that the mark's first words leave out; empty if there is none. */
-    private static String harm(Judged judged, Subject subject, VariantHeadline mark) {
-        Subject asked = subject.in(judged);
-        Optional<Harm> other = subject.name().equals(Subject.OUTCOME)
-                ? Harm.of(judged).stream()
-                        .filter(harm -> harm.isLasting() && !harm.isAbout(asked.name()))
-                        .findFirst()
-                : VariantHeadline.besides(judged, asked, mark).filter(Harm::isGrave);
-        if (other.isPresent()) {
-            return (mark.wrong() ? " and " : ", but ") + VariantHeadline.words(judged, other.get());
-        }
-        boolean hidden = mark.wrong() && mark.value().equals("0") && !mark.but().isEmpty();
-        boolean qualified = mark.style().equals("open")
-                && !judged.vacuity().isEmpty()
-                && !mark.but().isEmpty();
-        return hidden || qualified ? ", but " + mark.but() : "";
-    }
-
-    /** The evidence for an outcome that was not expected, or the reason for a missing answer of the author. */
-    private static String more(Report report, Subject subject) {
         Told told = report.scenario().told();
-        if (!told.answer().isEmpty() && told.unanswered().contains("")) {
-            return "The author's answer is left out: it was written for another set-up or seed.";
-        }
-        if (!subject.name().equals(Subject.OUTCOME) || report.variants().size() > 1) {
-            return "";
-        }
-        Judged judged = report.variants().get(0);
-        List<Harm> all = Harm.of(judged);
-        return all.isEmpty()
-                ? TwoHolders.of(judged).map(TwoHolders::sentence).orElse("")
-                : Findings.named(judged, all.get(0).promise())
-                        .filter(finding -> finding.verdict().status() == Status.INVALID)
-                        .map(finding -> Texts.closed(finding.verdict().reason()))
-                        .orElse("");
+        boolean withheld = !told.answer().isEmpty() && told.unanswered().contains("");
+        return new Reply(
+                word(report, written),
+                new DerivedAnswer(report, subject).parts(),
+                withheld ? "The author's answer is left out: it was written for another set-up or seed." : "");
     }
 
     /**

@@ -2,7 +2,7 @@ package dev.anachron.page;
 
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Judged.Finding;
+
 import dev.anachron.report.Report;
 
 import java.util.List;
@@ -19,7 +19,7 @@ public final class ReportSummary {
      *
      * @param steps sentences in the order of events
      */
-    public record Story(Finding finding, List<Evidence> steps) {}
+    public record Story(String heading, List<Evidence> steps) {}
 
     public ReportSummary(Report report) {
         this.report = report;
@@ -39,6 +39,9 @@ public final class ReportSummary {
      * or any. Without such an error, the first variant.
      */
     public Judged mainVariant() {
+        if (AuthorTemplates.of(report, subject).isEmpty()) {
+            return report.variants().get(DerivedAnswer.mainVariant(report, subject));
+        }
         Judged first = report.variants().get(0);
         List<String> named = report.scenario().told().answer().stream()
                 .flatMap(sentence -> sentence.variants().stream())
@@ -54,12 +57,7 @@ public final class ReportSummary {
     /** The story of the violation that answers the question; empty if the variant has none. */
     public Optional<Story> story(Judged judged) {
         return Focus.of(judged, subject, headline(judged))
-                .filter(focus -> !isNumberWithoutStory(focus.finding(), judged))
-                .map(focus -> new Story(focus.finding(), focus.steps(judged)));
+                .map(focus -> new Story(focus.heading(judged), focus.steps(judged)));
     }
 
-    /** An expectation such as "latency above 0 ms" counts as a broken limit, but there is nothing to tell. */
-    private static boolean isNumberWithoutStory(Finding finding, Judged judged) {
-        return judged.limits().contains(finding) && !judged.hasStory(finding);
-    }
 }

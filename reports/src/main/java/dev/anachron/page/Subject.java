@@ -27,6 +27,9 @@ public record Subject(String name, String words) {
     /** The subject if nothing is expected: the gravest thing that happened in each run. */
     static final String OUTCOME = "outcome";
 
+    /** The measure of the longest outage. */
+    static final String OUTAGE = "unavailable-for";
+
     /** For some promises, the measure that counts their violations. */
     private static final Map<String, String> COUNTED = Map.of(
             "linearizable", "stale-reads",

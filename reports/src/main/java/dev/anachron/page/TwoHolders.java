@@ -78,13 +78,11 @@ record TwoHolders(Operation earlier, Operation later, long heardNanos) {
         return "two clients believed that they " + (lead() ? "led" : "had the lock");
     }
 
-    /** The clients and times in a sentence. */
-    String sentence() {
-        return later.client() + (lead() ? " leads" : " has the lock") + " from "
-                + SimTime.moment(later.returnedNanos()) + "; " + earlier.client()
-                + (heardNanos == SimTime.NEVER
-                        ? " never hears"
-                        : " hears only at " + SimTime.moment(heardNanos))
-                + " that it does not.";
+    /** The clients and times as a clause. */
+    String clause() {
+        return brief() + ": " + later.client() + " took over at " + SimTime.moment(later.returnedNanos())
+                + ", and " + earlier.client()
+                + (heardNanos == SimTime.NEVER ? " never heard" : " heard only at " + SimTime.moment(heardNanos))
+                + " that its session had ended";
     }
 }

@@ -142,7 +142,7 @@ public record VariantHeadline(String value, String what, String but, String styl
     }
 
     /** A harm in a few words. */
-    static String words(Judged judged, Harm harm) {
+    private static String words(Judged judged, Harm harm) {
         return bare(judged, Subject.named(harm.subject())).brief();
     }
 
@@ -152,11 +152,8 @@ public record VariantHeadline(String value, String what, String but, String styl
         if (two.isPresent()) {
             return new VariantHeadline("", two.get().brief(), "", BAD);
         }
-        // Clients that queue for a lock are meant to wait.
-        boolean queued = judged.run().history().operations().stream()
-                .anyMatch(one -> one.ok() && one.command().locks());
-        long silence = queued ? 0 : silenceNanos(judged);
-        if (silence >= Math.min(SILENCE_NANOS, judged.run().simulatedNanos() / 2) && silence > 0) {
+        long silence = outageNanos(judged);
+        if (silence > 0) {
             return new VariantHeadline(Texts.span(silence), "without an answer", "", PLAIN);
         }
         return TELLING.stream()
@@ -165,6 +162,15 @@ public record VariantHeadline(String value, String what, String but, String styl
                 .findFirst()
                 .map(promise -> promise(judged, promise, judged.verdict(promise).status()))
                 .orElseGet(() -> new VariantHeadline("", "no promise was broken", "", PLAIN));
+    }
+
+    /** The longest silence, if clients would call it an outage; otherwise 0. */
+    static long outageNanos(Judged judged) {
+        // Clients that queue for a lock are meant to wait.
+        boolean queued = judged.run().history().operations().stream()
+                .anyMatch(one -> one.ok() && one.command().locks());
+        long silence = queued ? 0 : silenceNanos(judged);
+        return silence >= Math.min(SILENCE_NANOS, judged.run().simulatedNanos() / 2) ? silence : 0;
     }
 
     private static VariantHeadline money(long missing) {

@@ -28,7 +28,7 @@ public record VariantRow(
         Badge safety,
         List<Expected> expectations,
         VariantHeadline mark,
-        TransactionCost transactions) {
+        TransactionCost transactions, Distinction distinction) {
     /** The first sentences of a story may have this many characters. */
     private static final int OPENING = 95;
 
@@ -46,6 +46,13 @@ public record VariantRow(
             return written.text();
         }
 
+        /** The line in words: {@code aborted attempts: at least 1}. */
+        public String words() {
+            String demand = written.demand().replace("<=", "at most ").replace(">=", "at least ")
+                    .replace("<", "less than ").replace(">", "more than ").replace("=", "").replace("  ", " ");
+            return Phrases.words(written.subject()) + ": " + demand.strip();
+        }
+
         /** The demand without its subject. */
         public String demand() {
             return written.demand();
@@ -57,8 +64,10 @@ public record VariantRow(
         if (!story.isEmpty()) {
             return story;
         }
-        return changes.isEmpty()
-                ? "The set-up without the changes of any variant."
+        if (!distinction.phrases().isEmpty()) {
+            return distinction.sentence();
+        }
+        return changes.isEmpty() ? "The set-up as written."
                 : "With " + String.join(", ", changes) + ".";
     }
 
@@ -92,7 +101,7 @@ public record VariantRow(
         return !List.of("0", Texts.NOTHING).contains(elections);
     }
 
-    static VariantRow of(Judged judged, String anchor, String promise, VariantHeadline mark) {
+    static VariantRow of(Judged judged, String anchor, String promise, VariantHeadline mark, Distinction distinction) {
         return new VariantRow(
                 anchor,
                 judged.variant().name(),
@@ -112,7 +121,7 @@ public record VariantRow(
                 safety(judged),
                 expected(judged),
                 mark,
-                TransactionCost.of(judged));
+                TransactionCost.of(judged), distinction);
     }
 
     private static String wait(double millis) {

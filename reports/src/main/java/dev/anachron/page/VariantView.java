@@ -271,8 +271,7 @@ public record VariantView(
                 FilmRecorder.record(judged, HighlightSelector.cues(judged, focus, why, scene));
         
         return new VariantView(
-                VariantRow.of(judged, scene.anchor(), promise, mark),
-                story(judged),
+                VariantRow.of(judged, scene.anchor(), promise, mark, scene.distinction()), story(judged),
                 why,
                 blame(judged),
                 judged.odds().turns().stream().map(VariantView::turn).toList(),
@@ -304,6 +303,7 @@ public record VariantView(
      * @param events the greatest number of events in its film
      * @param told the author's questions to readers
      * @param saved whether there will be a result folder, which has more pictures than the page
+     * @param distinction how its set-up differs from the others
      */
     record Scene(
             int number,
@@ -311,8 +311,7 @@ public record VariantView(
             String command,
             List<String> sets,
             long events,
-            Told told,
-            boolean saved) {
+            Told told, boolean saved, Distinction distinction) {
         String anchor() {
             return "variant-" + number;
         }
@@ -383,7 +382,7 @@ public record VariantView(
     /** The explanation of an error that breaks no promise. */
     private static Why unpromised(Judged judged, Subject subject, VariantHeadline mark) {
         boolean kept = Findings.names(judged.findings(), Status.INVALID).isEmpty();
-        String heading = subject.name() + ": " + Texts.closed(mark.brief());
+        String heading = Texts.sentence(ResultSentences.clause(judged, subject.in(judged).name()));
         return new Why(
                 "Why it broke",
                 kept
@@ -395,12 +394,12 @@ public record VariantView(
     }
 
     private static Why why(Judged judged, Focus focus) {
-        var verdict = focus.finding().verdict();
+        
         List<Evidence> told = focus.steps(judged);
         boolean waited = Waits.isAbout(focus.finding().checker());
         return new Why(
-                waited ? "What was waited for" : "Why it broke",
-                focus.finding().checker() + ": " + verdict.reason(),
+                waited ? "What was waited for" : focus.isError(judged) ? "Why it broke" : "What happened",
+focus.heading(judged),
                 told.stream()
                         .map(s -> Step.of(
                                 s.atNanos(), s.operation(), Texts.closed(s.text()), s.parties()))
@@ -430,7 +429,7 @@ public record VariantView(
             return new Timeline(overview, "", "");
         }
         String heading = focus != null
-                ? "The moment of the violation, " + span.text()
+                ? (focus.isError(judged) ? "The moment of the violation, " : "The decisive moment, ") + span.text()
                 : "The same moment here, " + span.text();
         return new Timeline(
                 overview, heading, Svg.render(OperationTimeline.closeUp(judged, highlights, span)));

@@ -4,7 +4,7 @@ import dev.anachron.explain.Safeguards;
 
 import dev.anachron.explain.WaitStories;
 
-import dev.anachron.base.Counts;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WhyItHeld {
     private static final int FEW = 2;
-    private static final int LONGEST_CHANGES = 120;
+    
 
     private final Judged judged;
     private final @Nullable Reference reference;
@@ -105,27 +105,17 @@ final class WhyItHeld {
                 + difference(checker);
     }
 
-    /** The changes of this variant, or of the other one. */
+    /** How this variant differs from the one that broke the promise. */
     private String difference(String kept) {
         if (reference == null || !kept.equals(reference.finding().checker())) {
             return "";
         }
-        Variant here = judged.variant();
+        
         Variant there = reference.judged().variant();
         String broke = " ‘" + there.name() + "’ "
                 + (Phrases.counts(kept) ? "had such errors" : "broke this promise");
-        if (!here.changes().isEmpty()) {
-            return broke + "; different here: " + changes(here) + ".";
-        }
-        return broke + (there.changes().isEmpty() ? "." : ", with " + changes(there) + ".");
-    }
-
-    /** The changes; only their number if they are long, since the page lists them in full above. */
-    private static String changes(Variant variant) {
-        String all = String.join("; ", variant.changes());
-        return all.length() <= LONGEST_CHANGES
-                ? all
-                : Counts.of(variant.changes().size(), "change");
+        String different = Distinction.between(judged, reference.judged()).text();
+        return broke + (different.isEmpty() ? "" : "; different here: " + different) + ".";
     }
 
     /** The counterparts of the operation that went wrong in the other variant; or else the first change since the first fault. */

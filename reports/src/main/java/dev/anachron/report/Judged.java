@@ -194,7 +194,7 @@ public record Judged(
     }
 
     private boolean isAlwaysTold(Finding limit) {
-        return limit.checker().equals(EmptyReads.NAME)
+        return List.of(EmptyReads.NAME, "belated-writes").contains(limit.checker())
                 || (isUnmet(limit) && !proof(limit).isEmpty())
                 || (Waits.isAbout(limit.checker()) && Waits.hasStory(limit.checker(), dossier));
     }
@@ -211,10 +211,21 @@ public record Judged(
                         one -> !one.met() && one.expectation().subject().equals(finding.checker()));
     }
 
+    /** A number as a finding, whether or not it exceeds a limit; empty if it has no story. */
+    public Optional<Finding> explainedNumber(String name) {
+        return limits().stream()
+                .filter(limit -> limit.checker().equals(name))
+                .findFirst()
+                .or(() -> Limits.measure(name).flatMap(measure -> limit(new Limit(measure, name, number -> number == 0))))
+                .filter(this::hasStory);
+    }
+
     /** Every finding with a story. */
     public List<Finding> explained() {
-        return Stream.concat(findings.stream().filter(this::explains), unanswered().stream())
+        List<Finding> told = Stream.concat(findings.stream().filter(this::explains), unanswered().stream())
                 .toList();
+        // Without expectations, the page is about whatever broke.
+        return told.isEmpty() && expectations.isEmpty() ? mostTelling().stream().toList() : told;
     }
 
     /**

@@ -51,7 +51,8 @@ public final class Limits {
                                 number -> relation.holds(number, demand.bound())));
     }
 
-    private static Optional<Measure> measure(String name) {
+    /** The measure of this name. */
+    public static Optional<Measure> measure(String name) {
         return Measures.with(Measures.ALL, Stream.of(name)).stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst();

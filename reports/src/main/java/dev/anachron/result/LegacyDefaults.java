@@ -1,5 +1,7 @@
 package dev.anachron.result;
 
+import dev.anachron.page.Distinction;
+
 import dev.anachron.picture.model.Drawing;
 
 import com.fasterxml.jackson.annotation.JacksonInject;
@@ -29,6 +31,7 @@ final class LegacyDefaults extends JacksonAnnotationIntrospector {
 
     private static final Map<Class<?>, Object> DEFAULTS = Map.ofEntries(
             Map.entry(Subject.class, Subject.NONE),
+            Map.entry(Distinction.class, Distinction.NONE),
             Map.entry(Reply.class, Reply.NONE),
             Map.entry(VariantHeadline.class, VariantHeadline.NONE),
             Map.entry(TransactionCost.class, TransactionCost.NONE),

@@ -1,6 +1,6 @@
 package dev.anachron.check;
 
-import dev.anachron.base.Digits;
+
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.StalenessTime;
 import dev.anachron.check.measure.Waits;
@@ -34,11 +34,12 @@ public record Limit(Measure measure, String text, DoublePredicate kept) {
                 : measure instanceof StalenessTime staleness
                         ? staleness.example(run)
                         : Waits.evidence(measure.name(), run);
+        String clause = MeasureSentences.clause(measure.name(), number, measure.unit());
+        String reason = Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
         return Verdict.invalid(
-                "It is " + Digits.text(number, 3) + measure.unit() + ", not"
-                        + text.substring(measure.name().length()) + ".",
+                reason,
                 evidence.isEmpty()
-                        ? List.of(new Evidence(-1, run.trace().events().endNanos(), text))
+                        ? List.of(new Evidence(-1, run.trace().events().endNanos(), reason))
                         : evidence);
     }
 }

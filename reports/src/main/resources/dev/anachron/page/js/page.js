@@ -132,6 +132,7 @@ var Anachron = { views: {}, emptyViews: {} };
     document.querySelectorAll(':is(nav, .remedies) a[href="#' + anchor + '"]').forEach(function (link) {
       link.setAttribute('aria-current', 'true');
     });
+    document.querySelectorAll('.answer .watch').forEach(function (link) { link.setAttribute('href', '#' + anchor); });
     var first = document.querySelector('.answer .glance');
     var own = section.querySelector('.pictured .glance');
     if (first && own) {

@@ -1,5 +1,7 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.page.Distinction;
+
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
@@ -79,8 +81,8 @@ final class ShortTranscript {
     /** The name of a variant with its story, or else with its changes. */
     private String heading(Judged judged) {
         String story = judged.variant().story().strip().replace('\n', ' ');
-        return terminal.bold(judged.variant().name())
-                + (story.isEmpty() ? Transcript.changes(judged) : ": " + story);
+        String about = story.isEmpty() ? Distinction.of(judged, report).text() : story;
+        return terminal.bold(judged.variant().name()) + (about.isEmpty() ? "" : ": " + about);
     }
 
     private List<String> row(Judged judged) {

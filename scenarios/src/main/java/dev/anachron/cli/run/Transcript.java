@@ -204,7 +204,7 @@ public final class Transcript {
         }
     }
 
-    static String changes(Judged judged) {
+    private static String changes(Judged judged) {
         String changes = String.join("; ", judged.variant().changes());
         return changes.isEmpty() ? "" : " (" + changes + ")";
     }
@@ -303,7 +303,7 @@ public final class Transcript {
     void story(Judged judged, Story story) {
         layout.line(
                 "  ",
-                story.finding().checker() + ": " + story.finding().verdict().reason());
+                story.heading());
         steps(Steps.among(told(story.steps()), judged));
     }
 

@@ -26,11 +26,14 @@ public final class DerivedKnobs {
     private static final String LATENCY = "network.latency";
     private static final long MILLI = 1_000_000;
 
-    /** The settings that decide on the result of reads, with their labels. */
+    /** The labels of the settings that decide on the result of reads, by protocol, since one name can mean several things. */
     private static final Map<String, String> READING = Map.of(
-            "reads", "How reads are answered",
-            "conflicts", "How conflicts are resolved",
-            "fencing", "What the storage checks");
+            "raft/reads", "How reads are answered",
+            "multi-primary/conflicts", "How conflicts are resolved",
+            "primary-backup/replication", "How writes are replicated",
+            "quorum/read-repair", "How reads repair old copies",
+            "transactions/isolation", "Isolation level",
+            "lock/fencing", "What the storage checks");
 
     private final List<Tree> knobs = new ArrayList<>();
     private Mapping root;
@@ -73,7 +76,7 @@ public final class DerivedKnobs {
                 .findFirst()
                 .map(kind -> List.of("partition", "crash", "pause").contains(kind)
                         ? kind
-                        : "fault (" + kind + ")")
+                        : "fault (" + kind.replace('-', ' ') + ")")
                 .orElse("fault");
     }
 
@@ -87,12 +90,13 @@ public final class DerivedKnobs {
                 .orElse(List.of());
         for (Setting setting : settings) {
             String path = "cluster.settings." + setting.name();
-            if (READING.containsKey(setting.name()) && !isVaried(path)) {
+            String label = READING.get(name + "/" + setting.name());
+            if (label != null && !isVaried(path)) {
                 if (at(path) == null) {
                     root = Changes.apply(
                             root, TREES.entry(path, setting.fallback()), new Problems());
                 }
-                String label = READING.get(setting.name());
+                
                 knobs.add(TREES.map("path", path, "label", label, "choices", setting.choices()));
             }
         }

@@ -1,5 +1,10 @@
 package dev.anachron.teach.course;
 
+import dev.anachron.scenario.Expectation;
+import java.util.Optional;
+
+import dev.anachron.scenario.Scenario;
+
 import dev.anachron.load.Difference;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -20,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * A reader's solution of an exercise, with its result. Every permitted change that meets the goal
- * is a solution.
+ * is a solution, unless it misses the {@link ServiceGoal}.
  *
  * @param outside changes of parts that must stay, such as {@code faults.1.for: 4s → 1s}
  * @param seed the seed of the run that the goals are about: the scenario's own, or the first one
@@ -70,14 +75,15 @@ public record Solution(List<String> outside, long seed, List<Goal> goals) {
                         sets.stream().map(set -> set.replaceFirst("=", ": ")))
                 .filter(change -> !exercise.allows(change.substring(0, change.indexOf(": "))))
                 .toList();
-        long seed = ScenarioLoader.load(start, Overrides.NONE).scenario().seed();
+        Scenario given = ScenarioLoader.load(start, Overrides.NONE).scenario();
+        long seed = given.seed();
         List<String> changes = new ArrayList<>(sets);
         changes.add("expect=" + exercise.goal());
         Loaded loaded = ScenarioLoader.load(made, new Overrides(changes, seed, List.of()));
         Variant variant = loaded.scenario().variants().get(0);
         List<Goal> goals = List.of();
         for (int i = 0; i < SEEDS; i++) {
-            goals = goals(variant, simulator, seed + i);
+            goals = goals(variant, given.variants().get(0), simulator, seed + i);
             if (!goals.stream().allMatch(Goal::met)) {
                 return new Solution(outside, seed + i, goals);
             }
@@ -85,9 +91,15 @@ public record Solution(List<String> outside, long seed, List<Goal> goals) {
         return new Solution(outside, seed, goals);
     }
 
-    private static List<Goal> goals(Variant variant, Runs.Simulator simulator, long seed) {
+    private static List<Goal> goals(Variant variant, Variant start, Runs.Simulator simulator, long seed) {
         Simulated run = new Simulated(variant, simulator.run(variant.setup(), seed));
         Judged judged = Judgement.inShort(Runs.probed(List.of(run)).get(0));
-        return judged.expectations().stream().map(met -> Goal.of(judged, met)).toList();
+        // An exercise may also ask to break the cluster.
+        boolean repairs = judged.limits().isEmpty()
+                && variant.expectations().stream().noneMatch(one -> one.demand() instanceof Expectation.Violated);
+        Optional<Goal> service = repairs && judged.met()
+                ? ServiceGoal.missed(judged.run(), () -> simulator.run(start.setup(), seed))
+                : Optional.empty();
+        return Stream.concat(judged.expectations().stream().map(met -> Goal.of(judged, met)), service.stream()).toList();
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.teach.course;
 
+import org.junit.jupiter.params.provider.ValueSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.engine.Simulation;
@@ -134,5 +136,21 @@ class ExercisesTest {
                 made,
                 sets,
                 (setup, seed) -> Simulation.of(setup, seed).run());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5s..6s", "3s..4s"})
+    void aClusterThatDoesNotServeIsNoSolution(String timeout) throws Exception {
+        Exercise exercise = SyllabusReader.exercise("""
+                task: c1 must never be told an old value.
+                change: cluster.settings
+                goal: { stale-reads: "= 0", linearizable: holds }
+                """);
+        Source start = start("dethroned-leader", "");
+
+        Solution attempt = attempt(exercise, start, start, List.of("cluster.settings.election-timeout=" + timeout));
+
+        assertThat(attempt.solved()).isFalse();
+        assertThat(attempt.missing()).contains("succeeds before the first fault");
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.teach.course;
 
+import dev.anachron.page.Distinction;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.page.Badge;
@@ -105,6 +107,6 @@ class TextbookClaimsTest {
                 badge,
                 List.of(),
                 VariantHeadline.NONE,
-                TransactionCost.NONE));
+                TransactionCost.NONE, Distinction.NONE));
     }
 }

@@ -1,0 +1,133 @@
+package dev.anachron.page;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import dev.anachron.base.Counts;
+import dev.anachron.base.Enumerations;
+import java.util.function.Function;
+import dev.anachron.report.Judged;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.anachron.check.MeasureSentences;
+import dev.anachron.report.Report;
+import java.util.stream.Stream;
+
+/** The second sentence of a derived answer: what the other variants change. */
+final class ComparisonSentences {
+
+    /** The cards have the results beyond these. */
+    private static final int CLAUSES_AT_MOST = 2;
+
+    private static final int NAMES_AT_MOST = 3;
+    private static final int LONGEST_SET_UP = 48;
+
+    /** The numbers that may tell variants apart whose results are the same. */
+    private static final List<String> COSTS = List.of(
+            Subject.OUTAGE, "latency.write.p50", "latency.read.p50", "latency.write.p99", "latency.read.p99", "aborts", "messages-per-operation");
+
+    /** A smaller factor between two costs may be chance. */
+    private static final double CLEARLY_MORE = 1.5;
+
+    private final Report report;
+    private final Subject subject;
+    private final Judged main;
+    private final List<Judged> others;
+
+    ComparisonSentences(Report report, Subject subject, Judged main) {
+        this.report = report;
+        this.subject = subject;
+        this.main = main;
+        this.others = report.variants().stream()
+                .filter(one -> !one.variant().name().equals(main.variant().name()))
+                .sorted(Comparator.comparing(one -> VariantHeadline.of(one, subject, report).wrong()))
+                .toList();
+    }
+
+    /**
+     * The sentence without its capital and full stop; empty if there is nothing to add.
+     *
+     * @param withMain whether the first sentence has left out the result of its own variant
+     */
+    String clauses(boolean withMain) {
+        String own = withMain ? "in the whole run, " + result(main) : "";
+        if (others.isEmpty()) {
+            return own;
+        }
+        Map<String, List<Judged>> groups = grouped(this::result);
+        if (groups.size() == 1 && groups.containsKey(result(main))) {
+            return withMain ? "in every variant, " + result(main) : same();
+        } else if (isOneNumber() && (withMain || groups.size() > CLAUSES_AT_MOST)) {
+            return (withMain ? own + ", against " : "that compares with ") + amounts(subject.name());
+        }
+        Stream<String> results = groups.entrySet().stream()
+                .limit(CLAUSES_AT_MOST)
+                .map(group -> where(group.getValue()) + ", " + group.getKey());
+        return (withMain ? own + "; " : "") + results.collect(Collectors.joining("; "));
+    }
+
+    /** Whether the subject's number is all that there is to say about each variant. */
+    private boolean isOneNumber() {
+        return report.variants().stream().allMatch(one -> Double.isFinite(Findings.number(one, subject.name()))
+                && !(mark(one).wrong() && Findings.number(one, subject.name()) == 0)
+                && ResultSentences.reservation(one, subject, mark(one)).isEmpty());
+    }
+
+    private String same() {
+        return COSTS.stream()
+                .filter(this::differs)
+                .findFirst()
+                .map(cost -> "the variants differ in cost: " + ResultSentences.clause(main, cost) + ", against " + amounts(cost))
+                .orElseGet(() -> where(others) + ", too, " + result(main));
+    }
+
+    private boolean differs(String cost) {
+        List<Double> values = report.variants().stream().map(one -> Findings.number(one, cost)).sorted().toList();
+        return values.stream().allMatch(Double::isFinite) && values.get(values.size() - 1) > CLEARLY_MORE * values.get(0);
+    }
+
+    /** {@code 18.7 ms with R=2 and 9 ms with R=1}; only the extremes if there are many. */
+    private String amounts(String measure) {
+        Function<Judged, String> amount = one -> one.measure(measure) == 0 && Phrases.counts(measure)
+                ? "none"
+                : MeasureSentences.amount(measure, one.measure(measure), one.measured(measure).unit());
+        List<String> all = grouped(amount).values().stream()
+                .sorted(Comparator.comparingDouble(group -> group.get(0).measure(measure)))
+                .map(group -> amount.apply(group.get(0)) + " " + where(group))
+                .toList();
+        return all.size() <= NAMES_AT_MOST ? Enumerations.all(all) : "a range from " + all.get(0) + " to " + all.get(all.size() - 1);
+    }
+
+    private Map<String, List<Judged>> grouped(Function<Judged, String> result) {
+        Map<String, List<Judged>> groups = new LinkedHashMap<>();
+        others.forEach(one -> groups.computeIfAbsent(result.apply(one), text -> new ArrayList<>()).add(one));
+        return groups;
+    }
+
+    /** {@code with R=2, W=2}, if a few words tell these variants from the others; otherwise their names. */
+    String where(List<Judged> group) {
+        List<Distinction> setUps = group.stream().map(one -> Distinction.of(one, report)).toList();
+        String words = setUps.stream().map(one -> Enumerations.all(one.phrases())).collect(Collectors.joining(" or with "));
+        if (words.length() <= LONGEST_SET_UP && setUps.stream().allMatch(this::isUnique)) {
+            return "with " + words;
+        }
+        List<String> names = group.stream().map(one -> one.variant().name()).toList();
+        return "in " + (names.size() <= NAMES_AT_MOST
+                ? Texts.names(names)
+                : Texts.names(names.subList(0, 1)) + " and " + Counts.of(names.size() - 1, "more variant"));
+    }
+
+    private boolean isUnique(Distinction setUp) {
+        return !setUp.phrases().isEmpty()
+                && report.variants().stream().filter(one -> Distinction.of(one, report).equals(setUp)).count() == 1;
+    }
+
+    private String result(Judged judged) {
+        return ResultSentences.qualified(judged, subject, mark(judged));
+    }
+
+    private VariantHeadline mark(Judged judged) {
+        return VariantHeadline.of(judged, subject, report);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.anachron.page;
+
+import java.util.Comparator;
+import dev.anachron.report.Judged;
+import java.util.List;
+import dev.anachron.check.MeasureSentences;
+import java.util.Optional;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.Verdict.Status;
+import java.util.stream.Stream;
+
+/** The result of one variant as clauses. They say what its {@link VariantHeadline} says. */
+final class ResultSentences {
+
+    private ResultSentences() {}
+
+    /** The value of a measure, or the state of a promise. */
+    static String clause(Judged judged, String subject) {
+        if (subject.equals(Subject.OUTCOME)) {
+            return unharmed(judged);
+        } else if (subject.equals(Subject.PROMISES)) {
+            List<Judged.Finding> atStake = Findings.atStake(judged);
+            return Stream.of(Status.INVALID, Status.UNKNOWN)
+                    .flatMap(status -> Findings.names(atStake, status).stream())
+                    .min(Comparator.comparing(name -> !judged.expectsBroken(name)))
+                    .map(name -> clause(judged, name))
+                    .orElse("none of the expected promises was broken");
+        }
+        // A promise can break without any of the errors that are counted for it.
+        String promise = Phrases.promiseOf(subject);
+        boolean uncounted = !(Findings.number(judged, subject) > 0)
+                && Findings.status(judged, promise).filter(status -> status != Status.VALID).isPresent();
+        return Findings.named(judged, uncounted ? promise : subject)
+                .map(finding -> PromiseSentences.clause(finding.checker(), finding.status()))
+                .or(() -> Findings.measured(judged, subject)
+                        .filter(one -> !Double.isNaN(one.value()))
+                        .map(one -> MeasureSentences.clause(subject, one.value(), one.unit())))
+                .orElse("there was nothing to measure");
+    }
+
+    private static String unharmed(Judged judged) {
+        long silence = VariantHeadline.outageNanos(judged);
+        return TwoHolders.of(judged).map(TwoHolders::clause).orElseGet(() -> silence > 0
+                ? silence(silence)
+                : Findings.names(judged.findings(), Status.UNKNOWN).isEmpty()
+                        ? "no promise was broken"
+                        : "no broken promise was found");
+    }
+
+    private static String silence(long nanos) {
+        return MeasureSentences.clause(Subject.OUTAGE, SimTime.toMillis(nanos), "ms");
+    }
+
+    /** The clause with what it must not hide: grave harm, the lack of a test, or an outage. */
+    static String qualified(Judged judged, Subject subject, VariantHeadline mark) {
+        return clause(judged, subject.in(judged).name())
+                + reservation(judged, subject, mark).map(one -> (mark.wrong() ? " and " : ", but ") + one).orElse("");
+    }
+
+    static Optional<String> reservation(Judged judged, Subject subject, VariantHeadline mark) {
+        Subject asked = subject.in(judged);
+        Optional<Harm> harm = subject.name().equals(Subject.OUTCOME)
+                ? Harm.of(judged).stream().filter(one -> one.isLasting() && !one.isAbout(asked.name())).findFirst()
+                : VariantHeadline.besides(judged, asked, mark).filter(one -> one.isGrave() || judged.expectsBroken(one.promise()));
+        if (harm.isPresent() || mark.wrong()) {
+            return harm.map(one -> clause(judged, one.subject()));
+        } else if (!judged.vacuity().isEmpty()) {
+            return Optional.of("the run was no real test");
+        }
+        long silence = mark.good() ? VariantHeadline.outageNanos(judged) : 0;
+        return silence > 0 ? Optional.of(silence(silence)) : Optional.empty();
+    }
+}

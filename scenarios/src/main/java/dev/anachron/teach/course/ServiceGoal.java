@@ -1,0 +1,59 @@
+package dev.anachron.teach.course;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.anachron.history.Operation;
+import java.util.Optional;
+import dev.anachron.history.Outcome;
+import dev.anachron.base.SimTime;
+import java.util.function.Supplier;
+
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Run.FaultReport;
+
+/**
+ * The goal that every exercise has without saying: a cluster that does nothing breaks no promise, so a solution must
+ * meet the faults in working order. During and after them, it may be right to refuse.
+ */
+final class ServiceGoal {
+
+    private static final String MEANING = "A cluster that does not work gives no wrong answer, but that is no solution.";
+
+    private ServiceGoal() {}
+
+    /**
+     * The goal, if the solution misses it and the exercise's own scenario does not.
+     *
+     * @param start runs that scenario, which is only needed in case of doubt
+     */
+    static Optional<Goal> missed(Run solution, Supplier<Run> start) {
+        long calmNanos = solution.faults().stream().mapToLong(FaultReport::atNanos).min().orElse(SimTime.NEVER);
+        List<String> failures = failures(solution, calmNanos);
+        if (!failures.isEmpty()) {
+            failures.removeAll(failures(start.get(), calmNanos));
+        }
+        return failures.stream().findFirst().map(failure -> new Goal(false, failure, MEANING));
+    }
+
+    private static List<String> failures(Run run, long calmNanos) {
+        Map<String, Boolean> served = new LinkedHashMap<>();
+        for (Operation one : run.history().operations()) {
+            if (one.invokedNanos() < calmNanos) {
+                served.merge((one.isRead() ? "read" : "write") + " of " + one.client(), one.ok(), (before, now) -> before || now);
+            }
+        }
+        List<String> failures = new ArrayList<>();
+        served.forEach((requests, ok) -> {
+            if (!ok) {
+                failures.add("No " + requests + " succeeds" + (calmNanos == SimTime.NEVER ? "" : " before the first fault"));
+            }
+        });
+        if (run.history().count(Outcome.OK) == 0) {
+            failures.add("No operation succeeds");
+        }
+        run.faults().forEach(fault -> fault.nobody().forEach(role -> failures.add("A fault finds no " + role + " to strike")));
+        return failures;
+    }
+}
