@@ -157,7 +157,7 @@ public final class CheckCommand extends Subcommand {
         return conclude(
                 transactions != null
                         ? judged(transactions, terminal)
-                        : judged(FileWords.appliedTo(HistoryFile.read(content, as)), terminal),
+                        : judged(content, as, terminal),
                 terminal);
     }
 
@@ -169,11 +169,22 @@ public final class CheckCommand extends Subcommand {
             Supplier<VerdictText> text,
             Supplier<FileReport> report) {}
 
-    private JudgedFile judged(ReadHistory read, Terminal terminal) {
+    /** The findings on the file with another initial value; none if its objects cannot have that. */
+    private List<Finding> withInitial(Rereadable content, HistoryFile.As as, String value) {
+        try {
+            HistoryFile.As other = new HistoryFile.As(as.format(), as.type(), value, as.timeUnit());
+            return HistoryJudgement.of(HistoryFile.read(content, other), levels, budget);
+        } catch (IllFormedHistoryException e) {
+            return List.of();
+        }
+    }
+
+    private JudgedFile judged(Rereadable content, HistoryFile.As as, Terminal terminal) throws IllFormedHistoryException {
+        ReadHistory read = FileWords.appliedTo(HistoryFile.read(content, as));
         levels.forEach(this::ofSingleOperations);
         notes.addAll(read.notes());
         List<Finding> findings = HistoryJudgement.of(read, levels, budget).stream()
-                .map(new ViolationHints(read)::addedTo)
+                .map(new ViolationHints(read, value -> withInitial(content, as, value))::addedTo)
                 .toList();
         return new JudgedFile(
                 findings,

@@ -1,5 +1,11 @@
 package dev.anachron.cli.check;
 
+import dev.anachron.check.Verdict.Evidence;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.Map;
+import dev.anachron.check.TimedEvidence;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
@@ -19,21 +25,66 @@ import java.util.stream.Stream;
 
 /** Adds a hint to a violation if the history was probably interpreted in a wrong way. */
 final class ViolationHints {
-    private final ReadHistory read;
+    private static final int FAILED_AT_MOST = 5;
 
-    ViolationHints(ReadHistory read) {
+    private final ReadHistory read;
+    private final Function<String, List<Finding>> judgeWithInitial;
+    private final Map<String, List<Finding>> byInitial = new HashMap<>();
+
+    /** For a history, and a function that judges its file again with an initial value. */
+    ViolationHints(ReadHistory read, Function<String, List<Finding>> judgeWithInitial) {
         this.read = read;
+        this.judgeWithInitial = judgeWithInitial;
     }
 
     Finding addedTo(Finding finding) {
         Verdict verdict = finding.verdict();
-        String hint = verdict.status() == Status.INVALID ? hint(verdict) : "";
+        if (verdict.status() != Status.INVALID) {
+            return finding;
+        }
+        List<Operation> shown = shown(verdict);
+        List<Operation> failed = shown.stream()
+                .map(seer -> FailedChanges.shownBy(seer, read.history()))
+                .filter(some -> !some.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        String hint = failed.isEmpty() ? option(finding.checker(), shown) : failure(failed);
+        Stream<Evidence> cited = failed.stream()
+                .filter(one -> !shown.contains(one))
+                .limit(FAILED_AT_MOST)
+                .map(one -> TimedEvidence.of(one, read.history().words()));
         return hint.isEmpty()
                 ? finding
                 : new Finding(
                         finding.checker(),
                         finding.promise(),
-                        Verdict.invalid(verdict.reason() + hint, verdict.evidence()));
+                        Verdict.invalid(verdict.reason() + hint, Stream.concat(cited, verdict.evidence().stream()).toList()));
+    }
+
+    private String failure(List<Operation> failed) {
+        Operation first = failed.get(0);
+        return " (The answer fits "
+                + (failed.size() == 1 ? first.client() + "'s " + read.history().words().command(first) : failed.size() + " additions")
+                + ", which failed. If an operation may have taken effect, as after a time-out, record it as :info, not :fail.)";
+    }
+
+    private String option(String checker, List<Operation> shown) {
+        if (read.type() == ObjectType.QUEUE) {
+            return " (That is for a queue that keeps its order; --model unordered-queue is for one that does"
+                    + " not.)";
+        }
+        return shown.stream()
+                .filter(this::mayBeInitial)
+                .findFirst()
+                .filter(seen -> helps(edn(seen.value()), checker))
+                .map(seen -> " (If " + seen.command().key() + " held " + edn(seen.value())
+                        + " before this history began, say --initial " + Shell.quoted(edn(seen.value())) + ".)")
+                .orElse("");
+    }
+
+    private boolean helps(String initial, String checker) {
+        List<Finding> then = byInitial.computeIfAbsent(initial, judgeWithInitial);
+        return then.stream().anyMatch(one -> one.checker().equals(checker) && one.status() != Status.INVALID);
     }
 
     private List<Operation> shown(Verdict verdict) {
@@ -43,55 +94,9 @@ final class ViolationHints {
                 .toList();
     }
 
-    private String hint(Verdict verdict) {
-        if (read.type() == ObjectType.QUEUE) {
-            return " (That is for a queue that keeps its order; --model unordered-queue is for one that does"
-                    + " not.)";
-        }
-        List<Operation> shown = shown(verdict);
-        return Stream.concat(
-                        shown.stream().flatMap(this::failed),
-                        shown.stream().filter(this::mayBeInitial).map(ViolationHints::initial))
-                .findFirst()
-                .orElse("");
-    }
 
-    private static String initial(Operation seen) {
-        String value = edn(seen.value());
-        return " (If " + seen.command().key() + " held " + value
-                + " before this history began, say --initial " + Shell.quoted(value) + ".)";
-    }
 
-    /** The items that a read returned although every operation that added them had failed. */
-    private Stream<String> failed(Operation seen) {
-        if (!seen.ok() || !seen.isRead()) {
-            return Stream.empty();
-        }
-        Set<Value> failed = changes(seen)
-                .filter(change -> change.outcome() == Outcome.FAIL)
-                .map(change -> made(change.command()))
-                .collect(Collectors.toSet());
-        changes(seen)
-                .filter(change -> change.outcome() != Outcome.FAIL)
-                .forEach(change -> failed.remove(made(change.command())));
-        return Value.items(seen.value()).stream()
-                .filter(failed::contains)
-                .map(item -> " (The operation that added " + item.text() + " had failed.)");
-    }
 
-    /** The value or the item that a command writes; nil for others. */
-    private static Value made(Command command) {
-        if (command instanceof Command.Write write) {
-            return write.value();
-        } else if (command instanceof Command.CompareAndSet swap) {
-            return swap.value();
-        } else if (command instanceof Command.PutIfAbsent put) {
-            return put.value();
-        } else if (command instanceof Command.Append append) {
-            return append.item();
-        }
-        return command instanceof Command.Insert insert ? insert.item() : Value.NIL;
-    }
 
     private Stream<Operation> changes(Operation seen) {
         return read.history().operations().stream()
@@ -111,7 +116,7 @@ final class ViolationHints {
         values.add(seen.value());
         return changes(seen)
                 .noneMatch(other -> (other.ok() && other.precedes(seen))
-                        || (values.contains(made(other.command())) && !seen.precedes(other)));
+                        || (values.contains(FailedChanges.made(other.command())) && !seen.precedes(other)));
     }
 
     private static String edn(Value value) {

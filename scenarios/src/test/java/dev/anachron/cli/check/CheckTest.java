@@ -147,12 +147,12 @@ class CheckTest {
                 {:process 1, :type :ok, :f :read, :value []}
                 """;
         assertThat(check(list).out())
-                .contains("(The operation that added 1 had failed.)")
+                .contains("append x=1, which failed.")
                 .doesNotContain("--initial");
         assertThat(check(list.replace(":fail", ":info")).out())
                 .contains("linearizable violated")
-                .doesNotContain("--initial", "had failed");
-        assertThat(check(list.replace("[1]", "[2]")).out()).contains("say --initial '[ 2 ]'");
+                .doesNotContain("--initial", "which failed");
+        assertThat(check(list.replace("[1]", "[2]").replace("[]", "[2]")).out()).contains("say --initial '[ 2 ]'");
     }
 
     @Test

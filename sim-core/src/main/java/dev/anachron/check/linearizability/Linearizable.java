@@ -1,5 +1,7 @@
 package dev.anachron.check.linearizability;
 
+import dev.anachron.history.Outcome;
+
 import dev.anachron.base.Counts;
 import dev.anachron.base.Value;
 import dev.anachron.check.AbstractChecker;
@@ -66,7 +68,7 @@ public final class Linearizable extends AbstractChecker {
             List<Operation> operations = first.operations();
             return invalid(
                     history,
-                    operations,
+                    withFailedChanges(operations, history),
                     schedule(operations),
                     Found.illegalAt(first.stuck().id()));
         }
@@ -113,6 +115,17 @@ public final class Linearizable extends AbstractChecker {
         return OtherAnswers.wrongIn(history)
                 ? Verdict.valid(fits)
                 : Verdict.untested(fits + " " + OtherAnswers.NONE);
+    }
+
+    /** Zones ignore failed changes, but the words for a read that is wrong by itself depend on them. */
+    private static List<Operation> withFailedChanges(List<Operation> clash, History history) {
+        Operation read = clash.get(0);
+        return clash.size() > 1
+                ? clash
+                : history.operations().stream()
+                        .filter(one -> one.id() == read.id()
+                                || (one.outcome() == Outcome.FAIL && !read.precedes(one) && one.command().key().equals(read.command().key())))
+                        .toList();
     }
 
     /** The first contradiction in any register. */

@@ -25,10 +25,7 @@ final class Sums {
 
     /** A contradiction in the answer of one of these operations; null if there is no simple one. */
     static @Nullable Wording of(List<Operation> core, List<Operation> all) {
-        boolean growing = all.stream()
-                .allMatch(o ->
-                        o.isRead() || (o.command() instanceof Command.Add add && add.delta() >= 0));
-        if (!growing) {
+        if (!grows(all)) {
             return null;
         }
         Sums sums = new Sums(all);
@@ -39,6 +36,18 @@ final class Sums {
             }
         }
         return null;
+    }
+
+    /** An answer above all that can have been added; null if it is not. */
+    static @Nullable Wording tooMuch(Operation seer, List<Operation> all) {
+        long most = new Sums(all).all.stream().filter(o -> !seer.precedes(o)).mapToLong(Operations::delta).reduce(0, SimTime::plus);
+        return !grows(all) || sum(seer) <= most
+                ? null
+                : wording(seer, (most == 0 ? "nothing" : "only " + most) + " can have been added by then.");
+    }
+
+    private static boolean grows(List<Operation> all) {
+        return all.stream().allMatch(o -> o.isRead() || (o.command() instanceof Command.Add add && add.delta() >= 0));
     }
 
     private static boolean answers(Operation operation) {

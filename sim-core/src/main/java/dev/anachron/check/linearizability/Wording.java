@@ -36,6 +36,9 @@ record Wording(String sentence, List<Operation> operations) {
      */
     static Wording of(List<Operation> core, List<Operation> all, OperationWords words) {
         Wording wording = plain(all) ? ofReads(core, all) : simple(core, all, words);
+        if (wording == null && core.size() == 1) {
+            wording = Sums.tooMuch(core.get(0), all);
+        }
         return wording != null ? wording : general(core, all, words);
     }
 

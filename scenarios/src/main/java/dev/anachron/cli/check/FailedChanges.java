@@ -1,0 +1,84 @@
+package dev.anachron.cli.check;
+
+import dev.anachron.base.Command;
+import java.util.HashSet;
+import dev.anachron.history.History;
+import java.util.List;
+import dev.anachron.history.Operation;
+import dev.anachron.check.Operations;
+import dev.anachron.history.Outcome;
+import java.util.Set;
+import java.util.stream.Stream;
+import dev.anachron.base.Value;
+
+/** Finds the changes that an answer shows although they failed. Checkers leave them out, so their proofs lack them. */
+final class FailedChanges {
+    private FailedChanges() {}
+
+    /** The failed changes that would explain an answer, if no other change does. */
+    static List<Operation> shownBy(Operation seer, History history) {
+        if (!seer.ok() || !seer.command().answers()) {
+            return List.of();
+        }
+        List<Operation> changes = history.operations().stream()
+                .filter(one -> one.command().key().equals(seer.command().key()))
+                .filter(one -> !one.isRead() && !seer.precedes(one))
+                .toList();
+        return changes.stream().allMatch(one -> one.command() instanceof Command.Add)
+                ? ofCounter(seer, changes)
+                : ofValues(seer, changes);
+    }
+
+    private static List<Operation> ofValues(Operation seer, List<Operation> changes) {
+        Value found = seer.command() instanceof Command.CompareAndSet swap && seer.mayChange()
+                ? swap.expected()
+                : seer.value();
+        Set<Value> unexplained = new HashSet<>(Value.items(found));
+        unexplained.add(found);
+        unexplained.remove(Value.NIL);
+        changes.stream().filter(one -> !failed(one)).forEach(one -> unexplained.remove(made(one.command())));
+        return changes.stream()
+                .filter(one -> unexplained.contains(made(one.command())))
+                .limit(1)
+                .toList();
+    }
+
+    /** One failed addition that is just what the sum has beyond the others, or else all of them if they are that together. */
+    private static List<Operation> ofCounter(Operation seer, List<Operation> additions) {
+        long least = 0;
+        long most = 0;
+        for (Operation one : additions) {
+            long delta = failed(one) ? 0 : Operations.delta(one);
+            boolean certain = one.precedes(seer) || one.equals(seer);
+            least += certain ? delta : Math.min(0, delta);
+            most += certain ? delta : Math.max(0, delta);
+        }
+        long sum = Operations.sum(seer);
+        if (sum >= least && sum <= most) {
+            return List.of();
+        }
+        List<Long> surplus = List.of(sum - least, sum - most);
+        List<Operation> failed = additions.stream().filter(FailedChanges::failed).toList();
+        return Stream.concat(failed.stream().map(List::of), Stream.of(failed))
+                .filter(some -> surplus.contains(some.stream().mapToLong(Operations::delta).sum()))
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private static boolean failed(Operation change) {
+        return change.outcome() == Outcome.FAIL;
+    }
+
+    /** The value or the item that a command writes; nil for others. */
+    static Value made(Command command) {
+        if (command instanceof Command.Write write) {
+            return write.value();
+        } else if (command instanceof Command.CompareAndSet swap) {
+            return swap.value();
+        } else if (command instanceof Command.PutIfAbsent put) {
+            return put.value();
+        }
+        Value item = Operations.addedItem(command);
+        return item == null ? Value.NIL : item;
+    }
+}
