@@ -22,11 +22,10 @@ final class ExceptionStory {
                         input.process().equals(thrown.node()) && input.atNanos() == endNanos)
                 .reduce((one, later) -> later)
                 .ifPresent(story::goBackFrom);
-        story.timeline().faults().stream()
-                .map(Span::began)
-                .filter(strike -> strike.description().type() == FaultType.EXCEPTION)
-                .findFirst()
-                .ifPresent(strike -> story.add(new Step.Fault(endNanos, strike)));
-        return story.end(facts.isEmpty() ? 0 : facts.get(0).atNanos(), endNanos, null);
+        story.add(new NodeClaim.Threw(endNanos, thrown));
+        // The crash is also in the trace as a fault, with the same sentence.
+        return story.end(facts.isEmpty() ? 0 : facts.get(0).atNanos(), endNanos, null).stream()
+                .filter(claim -> !(claim instanceof Step.Fault fault && fault.event().description().type() == FaultType.EXCEPTION))
+                .toList();
     }
 }

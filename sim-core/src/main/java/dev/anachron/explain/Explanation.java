@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.spi.Fact;
+
 import dev.anachron.base.Shards;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -72,6 +74,9 @@ public final class Explanation {
         if (claims.isEmpty()) {
             claims.addAll(ofEvidence(subject, verdict, run, causes));
         }
+        if (claims.isEmpty() && !run.trace().events().isEmpty()) {
+            claims.addAll(LimitStories.of(subject, run, causes));
+        }
         if (!claims.isEmpty()) {
             NeededFaults.cause(claims.stream().mapToLong(Claim::atNanos).max().orElseThrow(), run, causes)
                     .ifPresent(claims::add);
@@ -117,7 +122,7 @@ public final class Explanation {
 
 
 
-    private static List<Claim> ofEvidence(
+    static List<Claim> ofEvidence(
             String subject, Verdict verdict, Dossier run, Causes causes) {
         if (subject.equals(Storm.PROMISE)) {
             return StormStory.of(new StoryBuilder(run, causes));
@@ -147,20 +152,18 @@ public final class Explanation {
         StoryBuilder story = new StoryBuilder(run.part(verdict), causes);
         if (Checkers.OF_WORKLOADS.stream().anyMatch(checker -> checker.name().equals(subject))) {
             return WorkloadStory.of(blamed, story);
-        } else if (isAboutSessions(subject, run)) {
-            return SessionSteps.story(verdict, facts, story);
+        } else if (isAboutSessions(subject, run) && !facts.isEmpty()) {
+            return SessionStory.of(facts, story);
+        } else if (facts.size() == 2 && facts.get(0).fact() instanceof Fact.Event) {
+            return ClockStory.of(facts.get(0), facts.get(1), story);
         } else if (subject.equals(EmptyReads.NAME) && !blamed.isEmpty()) {
             return EmptyReadStory.of(new EmptyReads().errors(story.part), story);
         } else if (subject.equals(ReturnedItems.NAME) && blamed.size() == 2) {
             return ReturnedItemStory.of(blamed.get(0), blamed.get(1), story);
         }
-        List<Claim> ofLock = blamed.stream()
-                .filter(FencedWrites::is)
-                .reduce((one, later) -> later)
-                .map(write -> LockStory.of(write, story))
-                .orElse(List.of());
-        if (!ofLock.isEmpty()) {
-            return ofLock;
+        List<Claim> special = blamed.isEmpty() ? ofHoldsOrOrders(facts, story) : ofLockOrWatch(blamed, story);
+        if (!special.isEmpty()) {
+            return special;
         }
         Optional<Operation> read = Proofs.wrongRead(blamed, story.part);
         if (read.isPresent()) {
@@ -210,5 +213,23 @@ public final class Explanation {
 
     public static Optional<Path.Refused> commonestRefusal(Trace trace) {
         return Safeguards.commonestRefusal(trace);
+    }
+
+    private static List<Claim> ofHoldsOrOrders(List<Noted> facts, StoryBuilder story) {
+        return facts.size() == 2 && facts.get(0).fact() instanceof Fact.Lease
+                ? LockStory.ofTwoHolds(facts.get(0), facts.get(1), story)
+                : GeneralsStory.of(facts, story);
+    }
+
+    private static List<Claim> ofLockOrWatch(List<Operation> blamed, StoryBuilder story) {
+        Operation last = blamed.get(blamed.size() - 1);
+        if (last.ok() && last.isRead() && last.servedBy() == null && Wakings.possible(story.part)) {
+            return WatchStory.ofCopy(last, story);
+        }
+        return blamed.stream()
+                .filter(FencedWrites::is)
+                .reduce((one, later) -> later)
+                .map(write -> LockStory.of(write, story))
+                .orElse(List.of());
     }
 }

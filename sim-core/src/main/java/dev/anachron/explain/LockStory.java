@@ -1,5 +1,12 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.spi.Fact;
+import dev.anachron.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.trace.Reason;
+import dev.anachron.spi.Request;
+
 import dev.anachron.base.Command;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.check.lock.Holds;
@@ -17,6 +24,8 @@ import java.util.stream.Stream;
 
 /** The story of a write by a client that had lost its lock. */
 final class LockStory {
+    private static final int WRITES_AT_MOST = 2;
+
     private LockStory() {}
 
     /** Empty if the writer still had the lock, since then something else was wrong. */
@@ -57,7 +66,7 @@ final class LockStory {
             return List.of();
         }
         Hold next = own.successor();
-        Stream.ofNullable(ended).forEach(story::state);
+        Stream.ofNullable(ended).forEach(end -> tellEnd(end, story));
         for (Hold hold : next == null ? List.of(own) : List.of(own, next)) {
             story.state(hold.given());
             since(hold, history)
@@ -68,25 +77,8 @@ final class LockStory {
                     .ifPresent(read ->
                             story.add(new Step.Seen(read.returnedNanos(), read, null, List.of())));
         }
-        for (Noted noted : taken) {
-            Hold other = holds.of(FencedWrites.command(noted));
-            if (other != null
-                    && !other.client().equals(own.client())
-                    && noted.atNanos() >= own.given().atNanos()
-                    && FencedWrites.command(noted).key().equals(write.command().key())) {
-                story.add(new Step.Taken(noted.atNanos(), noted, other.client()));
-            }
-        }
-        long sentNanos = story.trace()
-                .of(Sent.class)
-                .filter(sent -> sent.atNanos() >= write.invokedNanos()
-                        && sent.from().equals(write.client())
-                        && sent.to().equals(late.node()))
-                .mapToLong(Sent::atNanos)
-                .findFirst()
-                .orElse(write.invokedNanos());
-        story.add(new Step.SentUnderLock(
-                sentNanos, write, ended != null && ended.atNanos() <= sentNanos ? ended : null));
+        tellOtherWrites(write, own, taken, holds, story);
+        tellSending(write, late.node(), ended, story);
         story.add(new Step.TakenLate(late.atNanos(), write, late, newer));
         story.goBackFrom(late);
         boolean both = next != null
@@ -109,5 +101,78 @@ final class LockStory {
         return history.operations().stream()
                 .filter(one -> one.client().equals(hold.client())
                         && one.invokedNanos() >= hold.given().atNanos());
+    }
+
+    private static void tellOtherWrites(Operation write, Hold own, List<Noted> taken, Holds holds, StoryBuilder story) {
+        List<Claim> others = new ArrayList<>();
+        for (Noted noted : taken) {
+            Hold other = holds.of(FencedWrites.command(noted));
+            if (other != null
+                    && !other.client().equals(own.client())
+                    && noted.atNanos() >= own.given().atNanos()
+                    && FencedWrites.command(noted).key().equals(write.command().key())) {
+                others.add(new Step.Taken(noted.atNanos(), noted, other.client()));
+            }
+        }
+        others.stream().limit(WRITES_AT_MOST).forEach(story::add);
+    }
+
+    private static void tellSending(Operation write, NodeId storage, @Nullable Noted ended, StoryBuilder story) {
+        long sentNanos = story.trace()
+                .of(Sent.class)
+                .filter(sent -> sent.atNanos() >= write.invokedNanos() && sent.from().equals(write.client()) && sent.to().equals(storage))
+                .mapToLong(Sent::atNanos)
+                .findFirst()
+                .orElse(write.invokedNanos());
+        story.add(new Step.SentUnderLock(sentNanos, write, ended != null && ended.atNanos() <= sentNanos ? ended : null));
+    }
+
+    /** A service notes a release as that of the holder, whichever client asked for it. */
+    private static void tellEnd(Noted ended, StoryBuilder story) {
+        Fact.Lease lease = (Fact.Lease) ended.fact();
+        Delivered input = lease.change() != Fact.Lease.Change.RELEASED
+                ? null
+                : story.trace().of(Delivered.class).filter(one -> one.number() == ended.cause()).findFirst().orElse(null);
+        if (input != null && input.message() instanceof Request request && request.command() instanceof Command.Release release && release.token() != lease.token()) {
+            story.add(new CoordinationClaim.WrongRelease(ended.atNanos(), ended, request.client(), release.token()));
+            story.goBackFrom(ended);
+        } else {
+            story.state(ended);
+        }
+    }
+
+    /** The story of two holds at once; empty unless their service crashed between them. */
+    static List<Claim> ofTwoHolds(Noted given, Noted again, StoryBuilder story) {
+        if (!given.node().equals(again.node())
+                || story.timeline().crashes(again.node(), given.atNanos()).noneMatch(crash -> crash.fromNanos() <= again.atNanos())) {
+            return List.of();
+        }
+        story.state(given);
+        story.state(again);
+        story.add(new CoordinationClaim.Forgotten(again.atNanos(), given, again));
+        return story.end(given.atNanos(), again.atNanos(), null);
+    }
+
+    /** The story of a write that failed; empty unless a node said why it refused it. */
+    static List<Claim> ofRefused(Operation write, StoryBuilder story) {
+        Reason refusal = Reasons.between(story.trace(), write.invokedNanos(), write.returnedNanos()).stream()
+                .filter(reason -> reason.kind() == Reason.Kind.REFUSES && reason.party().equals(write.client()))
+                .reduce((one, later) -> later)
+                .orElse(null);
+        if (refusal == null) {
+            return List.of();
+        }
+        Holds holds = new Holds();
+        story.trace().of(Noted.class).takeWhile(noted -> noted.atNanos() <= refusal.atNanos()).forEach(holds::take);
+        Hold own = holds.of((Command.Write) write.command());
+        if (own == null) {
+            return List.of();
+        }
+        story.state(own.given());
+        Stream.ofNullable(own.ended()).forEach(end -> tellEnd(end, story));
+        Stream.ofNullable(own.successor()).map(Hold::given).forEach(story::state);
+        tellSending(write, refusal.node(), own.ended(), story);
+        story.add(new NodeClaim.Refusal(refusal.atNanos(), refusal));
+        return story.end(own.given().atNanos(), refusal.atNanos(), null);
     }
 }

@@ -29,6 +29,12 @@ public final class Narrator {
         String text;
         if (claim instanceof Step step) {
             text = new StepSentences(notation).of(step);
+        } else if (claim instanceof CoordinationClaim one) {
+            text = new CoordinationSentences(notation).of(one);
+        } else if (claim instanceof GeneralsClaim one) {
+            text = new GeneralsSentences(notation).of(one);
+        } else if (claim instanceof NodeClaim one) {
+            text = new NodeSentences(notation).of(one);
         } else if (claim instanceof Copy copy) {
             text = new CopySentences(notation).of(copy);
         } else if (claim instanceof Path path) {
@@ -66,9 +72,15 @@ public final class Narrator {
 
     private Stream<Summary> summaries() {
         return Stream.of(
+                new LockSummary(notation),
+                new SessionSummary(notation),
+                new GeneralsSummary(notation),
+                new NodeSummary(notation),
+                new EmptyReadSummary(notation),
                 new TransactionSummary(notation),
                 new OutageSummary(notation),
                 new ConsensusSummary(notation),
-                new CopySummary(notation));
+                new CopySummary(notation),
+                new FaultSummary(notation));
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import java.util.stream.Stream;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
@@ -64,37 +66,11 @@ final class SessionSteps {
 
     /** The last sessions that ended while a client waited, and the changes of which it was told. */
     static List<Claim> between(Dossier run, long fromNanos, long toNanos, NodeId client) {
-        return StoryBuilder.last(
-                of(run).stream()
-                        .filter(step -> step.atNanos() >= fromNanos && step.atNanos() <= toNanos)
-                        .filter(step -> !(step instanceof Step.Woken woken)
-                                || woken.waking().clients().contains(client))
-                        .toList(),
-                IN_AN_OUTAGE);
+        List<Claim> steps = of(run).stream()
+                .filter(step -> step.atNanos() >= fromNanos && step.atNanos() <= toNanos)
+                .filter(step -> !(step instanceof Step.Woken woken) || woken.waking().clients().contains(client))
+                .toList();
+        return Stream.concat(StoryBuilder.last(steps, IN_AN_OUTAGE).stream(), AbandonedNodes.blocking(client, fromNanos, toNanos, run).stream()).toList();
     }
 
-    /** The story of a promise of the service that these facts or operations broke. */
-    static List<Claim> story(Verdict verdict, List<Noted> facts, StoryBuilder story) {
-        long endNanos =
-                verdict.evidence().stream().mapToLong(Evidence::atNanos).max().orElse(SimTime.LAST);
-        List<Claim> steps = StoryBuilder.last(
-                of(story.part).stream()
-                        .filter(step -> step.atNanos() <= endNanos)
-                        .toList(),
-                AT_MOST - facts.size());
-        steps.forEach(story::add);
-        CausalGraph.causes(story.trace().events(), facts).forEach((event, links) -> {
-            Noted noted = (Noted) event;
-            if (noted.fact() instanceof Fact.Informed
-                    && !links.isEmpty()
-                    && links.get(0).input() instanceof Delivered answer) {
-                story.add(new Step.Informed(noted.atNanos(), noted, answer.from()));
-            }
-        });
-        facts.forEach(story::goBackFrom);
-        return story.end(
-                steps.isEmpty() ? 0 : steps.get(0).atNanos(),
-                endNanos,
-                facts.size() > 1 ? new Conclusion.Broken(endNanos, facts) : null);
-    }
 }

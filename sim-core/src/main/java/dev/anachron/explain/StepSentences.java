@@ -217,6 +217,12 @@ record StepSentences(Notation say) {
         } else if (fact instanceof Fact.Ring ring) {
             return "By its own clock, " + node + " took a step in the change of the ring: it "
                     + ring.step().words();
+        } else if (fact instanceof Fact.Event event) {
+            return node + switch (event.kind()) {
+                case WORKS -> " took a step of its own";
+                case SENDS -> " sent a message";
+                case RECEIVES -> " received a message";
+            } + " at logical time " + event.time();
         } else if (fact instanceof Fact.SessionEnds end) {
             return node + " counted " + SimTime.length(end.silentNanos())
                     + " without a sign of life from " + say.name(Znodes.client(end.session()))
@@ -262,8 +268,7 @@ record StepSentences(Notation say) {
         NodeId other = holder.other();
         return say.name(lease.client())
                 + (holder.expired()
-                        ? " believes that it" + office
-                                + ", and does not know yet that its session is over."
+                        ? " believes that it" + office + ", although its session is over."
                         : office
                                 + (other == null
                                         ? "."

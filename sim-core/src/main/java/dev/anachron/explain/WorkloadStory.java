@@ -39,6 +39,13 @@ final class WorkloadStory {
         told.forEach(operation -> tell(operation, item, story));
         followMessages(first, last, story);
         boolean missed = last.command() instanceof Command.Read && !first.isRead();
+        boolean sameId = told.size() == 2 && last.command() instanceof Command.Generate;
+        if ((missed || sameId) && isUnreached(first, last, story)) {
+            story.add(new NodeClaim.Unreached(last.returnedNanos(), last, first));
+        }
+        if (sameId) {
+            story.add(new NodeClaim.SameId(Math.max(first.returnedNanos(), last.returnedNanos()), last, first));
+        }
         return story.end(
                 last.invokedNanos(), // earlier faults are told if they ended one of the messages
                 last.returnedNanos(),
@@ -110,5 +117,13 @@ final class WorkloadStory {
                 .filter(messages::isNeeded)
                 .limit(PATHS_AT_MOST)
                 .toList();
+    }
+
+    private static boolean isUnreached(Operation first, Operation last, StoryBuilder story) {
+        return !Objects.equals(first.servedBy(), last.servedBy())
+                && story.trace().of(Delivered.class)
+                        .takeWhile(one -> one.atNanos() <= last.returnedNanos())
+                        .filter(one -> one.atNanos() >= first.invokedNanos() && one.to().equals(last.servedBy()))
+                        .allMatch(one -> one.message() instanceof Request request && request.client().equals(one.from()));
     }
 }

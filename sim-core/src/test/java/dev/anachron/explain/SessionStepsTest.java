@@ -61,7 +61,7 @@ class SessionStepsTest {
                         "33 c2 and c3 were both told that /election/c1-0 had changed.",
                         "34 c2 leads.",
                         "40 c1 went on.",
-                        "41 c1 believes that it leads, and does not know yet that its session is over.",
+                        "41 c1 believes that it leads, although its session is over.",
                         "50 c3 has the lock.",
                         "51 c2 has the lock, although the node of c3 is still there.",
                         "52 c2 gave the lock back.");

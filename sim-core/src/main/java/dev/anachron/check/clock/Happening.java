@@ -1,5 +1,7 @@
 package dev.anachron.check.clock;
 
+import dev.anachron.trace.TraceEvent.Noted;
+
 import dev.anachron.base.LogicalTime;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -17,27 +19,33 @@ import java.util.SortedMap;
  * @param past by node, how many of its events happened before this one, including this one
  */
 record Happening(
-        NodeId node,
-        long atNanos,
-        Event event,
+        Noted noted, Event event,
         List<Happening> causes,
         SortedMap<NodeId, Integer> past) {
+    NodeId node() {
+        return noted.node();
+    }
+
+    long atNanos() {
+        return noted.atNanos();
+    }
+
     LogicalTime time() {
         return event.time();
     }
 
     /** {@code n2 sends at 0.210s, time 3}. */
     String told() {
-        return node + " " + event.kind().word() + " at " + SimTime.moment(atNanos) + ", time "
+        return node() + " " + event.kind().word() + " at " + SimTime.moment(atNanos()) + ", time "
                 + time();
     }
 
     /** {@code n2 sends. Its clock shows 3.} */
     String step() {
-        return node + " " + event.kind().word() + ". Its clock shows " + time() + ".";
+        return node() + " " + event.kind().word() + ". Its clock shows " + time() + ".";
     }
 
     Evidence evidence() {
-        return new Evidence(-1, atNanos, node + ": " + event.text(), List.of(node));
+        return Evidence.of(noted);
     }
 }

@@ -81,7 +81,7 @@ final class Happenings {
         causes.forEach(
                 cause -> cause.past().forEach((n, count) -> past.merge(n, count, Math::max)));
         past.merge(node, 1, Integer::sum);
-        Happening happening = new Happening(node, noted.atNanos(), event, causes, past);
+        Happening happening = new Happening(noted, event, causes, past);
         all.add(happening);
         before.add(happening);
         if (event.kind() == Event.Kind.SENDS) {

@@ -1,5 +1,7 @@
 package dev.anachron.check.coordination;
 
+import dev.anachron.trace.Trace;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.ZnodeRequest;
@@ -39,6 +41,19 @@ public final class SessionLifetime extends AbstractChecker {
     @Override
     public boolean needsTrace() {
         return true;
+    }
+
+    /** When the leader that ended a session had last heard of it, or had begun to lead. */
+    public static long silentSinceNanos(Noted end, Trace trace) {
+        Hearing hearing = new Hearing();
+        trace.events().stream().takeWhile(event -> !event.equals(end)).forEach(event -> {
+            if (event instanceof Delivered delivered) {
+                hearing.take(delivered);
+            } else if (event instanceof Noted noted && Roles.leads(noted.fact())) {
+                hearing.leadsSince.put(noted.node(), noted.atNanos());
+            }
+        });
+        return hearing.since(end.node(), ((Fact.SessionEnds) end.fact()).session());
     }
 
     /** What each server has heard, and since when it leads. */

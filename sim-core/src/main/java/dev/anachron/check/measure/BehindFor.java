@@ -1,5 +1,7 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.trace.Trace;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
@@ -31,14 +33,7 @@ public record BehindFor() implements Measure {
         long endNanos = run.trace().endNanos();
         double longest = Double.NaN;
         for (Dossier part : run.parts()) {
-            AppliedEntries entries = new AppliedEntries();
-            part.trace().of(TraceEvent.Insight.class).forEach(event -> {
-                if (event instanceof TraceEvent.Noted noted) {
-                    entries.noted(noted.atNanos(), noted.node(), noted.fact());
-                } else if (event instanceof TraceEvent.ProcessChanged changed) {
-                    entries.processChanged(changed.node(), changed.change());
-                }
-            });
+            AppliedEntries entries = entries(part.trace());
             AppliedEntries.Behind behind = entries.behind();
             double millis = behind == null
                     ? 0
@@ -48,5 +43,18 @@ public record BehindFor() implements Measure {
             }
         }
         return longest;
+    }
+
+    /** How far the nodes of one shard had applied its log in the end. */
+    public static AppliedEntries entries(Trace trace) {
+        AppliedEntries entries = new AppliedEntries();
+            trace.of(TraceEvent.Insight.class).forEach(event -> {
+                if (event instanceof TraceEvent.Noted noted) {
+                    entries.noted(noted.atNanos(), noted.node(), noted.fact());
+                } else if (event instanceof TraceEvent.ProcessChanged changed) {
+                    entries.processChanged(changed.node(), changed.change());
+                }
+            });
+        return entries;
     }
 }

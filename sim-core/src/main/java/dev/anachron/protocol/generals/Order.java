@@ -1,5 +1,7 @@
 package dev.anachron.protocol.generals;
 
+import dev.anachron.base.OralMessage;
+
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Message;
@@ -12,7 +14,7 @@ import java.util.List;
  * @param instance its number among the commander's orders
  * @param path the commander first, its sender last; each says that the one before told him the plan
  */
-record Order(long instance, List<NodeId> path, Plan plan) implements Message {
+record Order(long instance, List<NodeId> path, Plan plan) implements Message, OralMessage {
     Order {
         path = List.copyOf(path);
     }

@@ -1,0 +1,15 @@
+package dev.anachron.base;
+
+import java.util.List;
+
+/** An order that nodes pass on to each other, so that each of them may alter it (Lamport, Shostak and Pease, 1982). */
+public interface OralMessage {
+    /** Its number among the commander's orders. */
+    long instance();
+
+    /** The nodes that have told it: the commander first, its sender last. */
+    List<NodeId> path();
+
+    /** Its content. */
+    Described plan();
+}

@@ -1,0 +1,39 @@
+package dev.anachron.explain;
+
+import dev.anachron.trace.TraceEvent.Delivered;
+import java.util.List;
+import dev.anachron.spi.Message;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.stream.Stream;
+
+/** A claim about the {@link OralMessage oral messages} of one instance. */
+public sealed interface GeneralsClaim extends Claim {
+    /**
+     * A general gave an order, or passed one on.
+     *
+     * @param heard the order that he passed on; null for the commander
+     * @param omitted the generals who should have got it, and to whom he sent nothing
+     */
+    record Passed(long atNanos, NodeId general, long instance, @Nullable Delivered heard, List<Sent> orders, List<NodeId> omitted)
+            implements GeneralsClaim {
+        /** Whether all got the same order, and the one that he had heard. */
+        boolean isLoyal() {
+            Stream<Message> all = Stream.concat(orders.stream().map(Sent::message), Stream.ofNullable(heard).map(Delivered::message));
+            return omitted.isEmpty() && all.map(GeneralsStory::plan).distinct().count() == 1;
+        }
+    }
+
+    /**
+     * A lieutenant decided.
+     *
+     * @param reports the commander's order, as the commander and each lieutenant had told it to him
+     * @param silent the generals from whom he had none
+     * @param late the number of reports that came afterwards
+     * @param deeper whether reports of reports counted, too
+     */
+    record Decided(long atNanos, Noted decision, List<Delivered> reports, List<NodeId> silent, long late, boolean deeper)
+            implements GeneralsClaim {}
+}

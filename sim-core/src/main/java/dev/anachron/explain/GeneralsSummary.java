@@ -1,0 +1,70 @@
+package dev.anachron.explain;
+
+import java.util.stream.Collectors;
+import dev.anachron.base.Described;
+import dev.anachron.spi.Fact;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import java.util.Optional;
+import dev.anachron.base.OralMessage;
+
+/** Sums up a story about generals who decided wrongly. */
+record GeneralsSummary(Notation say) implements Summary {
+    @Override
+    public Optional<String> outcome(List<Claim> story) {
+        return Summary.first(story, GeneralsClaim.class)
+                .flatMap(any -> Summary.first(story, Conclusion.Broken.class))
+                .map(broken -> broken.facts().stream().map(new GeneralsSentences(say)::decision).collect(Collectors.joining(", but ")));
+    }
+
+    @Override
+    public Optional<String> cause(List<Claim> story) {
+        List<GeneralsClaim.Decided> decisions = Summary.all(story, GeneralsClaim.Decided.class).toList();
+        List<NodeId> traitors = Summary.all(story, GeneralsClaim.Passed.class)
+                .filter(one -> !one.isLoyal())
+                .map(GeneralsClaim.Passed::general)
+                .sorted()
+                .toList();
+        return decisions.stream().findFirst().map(first -> {
+            String treason = traitors.isEmpty()
+                    ? ""
+                    : traitors.size() + " of the " + (voices(first) + 1) + " generals (" + say.names(traitors) + ") altered or withheld orders, and ";
+            return new FaultSummary(say).before(treason + mistake(decisions), story);
+        });
+    }
+
+    private String mistake(List<GeneralsClaim.Decided> decisions) {
+        for (GeneralsClaim.Decided one : decisions) {
+            Described own = ((Fact.Chosen) one.decision().fact()).value();
+            String name = say.name(one.decision().node());
+            if (one.late() > 0) {
+                return new GeneralsSentences(say).late(one);
+            } else if (one.deeper()) {
+                return "passing the reports on again did not make up for it";
+            } else if (majority(one).filter(plan -> !plan.equals(own)).isPresent()) {
+                return name + " decided against the majority of its reports";
+            }
+        }
+        return decisions.stream()
+                .filter(one -> majority(one).isEmpty())
+                .findFirst()
+                .map(one -> say.name(one.decision().node()) + (obeyed(one) ? " obeyed the commander although it" : "") + " had no majority for any order")
+                .orElse(decisions.size() > 1 ? "the lieutenants saw different majorities" : "the wrong order had a majority");
+    }
+
+    private static boolean obeyed(GeneralsClaim.Decided decided) {
+        Fact.Chosen chosen = (Fact.Chosen) decided.decision().fact();
+        return chosen.command() != null && decided.reports().stream()
+                .map(report -> (OralMessage) report.message())
+                .anyMatch(order -> order.path().size() == 1 && order.plan().equals(chosen.value()));
+    }
+
+    private static Optional<Described> majority(GeneralsClaim.Decided decided) {
+        List<Described> plans = decided.reports().stream().map(report -> GeneralsStory.plan(report.message())).toList();
+        return plans.stream().filter(plan -> 2 * plans.stream().filter(plan::equals).count() > voices(decided)).findFirst();
+    }
+
+    private static int voices(GeneralsClaim.Decided decided) {
+        return decided.reports().size() + decided.silent().size();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.anachron.explain;
+
+import java.util.stream.Collectors;
+import dev.anachron.base.Command;
+import dev.anachron.spi.Fact;
+import dev.anachron.check.lock.FencedWrites;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.Optional;
+import dev.anachron.base.SimTime;
+import java.util.stream.Stream;
+
+/** Sums up a story about a lock with leases, and the storage that it protects. */
+record LockSummary(Notation say) implements Summary {
+    @Override
+    public Optional<String> outcome(List<Claim> story) {
+        CoordinationSentences words = new CoordinationSentences(say);
+        return Summary.first(story, Conclusion.SharedLock.class)
+                .map(this::shared)
+                .or(() -> Summary.first(story, CoordinationClaim.Forgotten.class)
+                        .map(two -> words.holder(two.given()) + " and " + words.holder(two.again()) + " had the lock at the same time"))
+                .or(() -> Summary.first(story, Step.SentUnderLock.class)
+                        .map(sent -> say.name(sent.operation().client()) + "'s write was refused"));
+    }
+
+    private String shared(Conclusion.SharedLock shared) {
+        NodeId successor = shared.successor();
+        FencedWrites.LostUpdate update = shared.update();
+        return say.name(shared.operation().client()) + "'s write took effect "
+                + (successor == null ? "with an old token" : "after " + say.name(successor) + " was given the lock")
+                + (update == null ? "" : ", and " + say.name(update.lost().client()) + "'s update was lost");
+    }
+
+    @Override
+    public Optional<String> cause(List<Claim> story) {
+        return Summary.first(story, CoordinationClaim.Forgotten.class)
+                .map(two -> "the restarted lock service had forgotten that " + new CoordinationSentences(say).holder(two.given()) + " held the lock")
+                .or(() -> Summary.first(story, Step.SentUnderLock.class)
+                        .map(sent -> Stream.concat(loss(sent, story).stream(), storage(story).stream()).collect(Collectors.joining("; "))))
+                .map(mechanism -> new FaultSummary(say).before(mechanism, story));
+    }
+
+    /** How the writer lost its lock. */
+    private Optional<String> loss(Step.SentUnderLock sent, List<Claim> story) {
+        String client = say.name(sent.operation().client());
+        List<Noted> own = Summary.all(story, Step.Stated.class)
+                .map(Step.Stated::noted)
+                .filter(noted -> noted.fact() instanceof Fact.Lease lease && lease.token() == ((Command.Write) sent.operation().command()).token())
+                .toList();
+        if (own.size() < 2) {
+            return Summary.first(story, CoordinationClaim.WrongRelease.class)
+                    .map(wrong -> say.name(wrong.client()) + "'s release with another token freed " + client + "'s lock");
+        }
+        String how = ((Fact.Lease) own.get(1).fact()).change() == Fact.Lease.Change.EXPIRED
+                ? "'s lease expired after " + SimTime.length(own.get(1).atNanos() - own.get(0).atNanos()) + ","
+                : "'s hold ended";
+        return Optional.of(client + how + (sent.lost() == null ? " before its write arrived" : " before it wrote"));
+    }
+
+    private Optional<String> storage(List<Claim> story) {
+        return Summary.first(story, Step.TakenLate.class)
+                .map(late -> say.name(late.noted().node()) + (late.newer() == null
+                        ? " had taken no newer token yet"
+                        : " accepted the old token after a newer one"))
+                .or(() -> Summary.first(story, NodeClaim.Refusal.class).map(new NodeSentences(say)::refusal));
+    }
+}

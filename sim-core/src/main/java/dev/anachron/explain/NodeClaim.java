@@ -1,0 +1,46 @@
+package dev.anachron.explain;
+
+import dev.anachron.trace.TraceEvent.Input;
+import java.util.List;
+import dev.anachron.trace.NodeException;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.Reason;
+
+/** A claim about the behaviour of nodes that needs no knowledge of their protocol. */
+public sealed interface NodeClaim extends Claim {
+    /** The logical times of two events do not fit their relation. */
+    record Misordered(long atNanos, Noted first, Noted second, Relation relation) implements NodeClaim {
+        /** How the first event is related to the second. */
+        public enum Relation {
+            /** It is an earlier one of the same node, and its time is not less. */
+            SAME_NODE,
+            /** It is the sending of the received message, and its time is not less. */
+            MESSAGE,
+            /** Neither happened before the other, and its time is less. */
+            CONCURRENT
+        }
+    }
+
+    /** Each of these inputs led to the next, and the last is like the first. */
+    record Loop(long atNanos, List<Input> inputs) implements NodeClaim {}
+
+    /** A node crashed by its own exception. */
+    record Threw(long atNanos, NodeException exception) implements NodeClaim {}
+
+    /** A node refused a party, and said why. */
+    record Refusal(long atNanos, Reason reason) implements NodeClaim {}
+
+    /** The node that answered an operation had got no message from another node since an earlier one began elsewhere. */
+    record Unreached(long atNanos, Operation operation, Operation earlier) implements NodeClaim, OfOperation {}
+
+    /** Two operations got the same id. */
+    record SameId(long atNanos, Operation operation, Operation earlier) implements NodeClaim, OfOperation {}
+
+    /** At the end of the run, a node had not applied an entry that another one had applied at {@code sinceNanos}. */
+    record Lagging(long atNanos, NodeId node, long entry, long sinceNanos) implements NodeClaim {}
+
+    /** Of all messages of the run, this many had the commonest type. */
+    record Traffic(long atNanos, long total, String type, long count) implements NodeClaim {}
+}
