@@ -6,8 +6,8 @@
 @if(!page.imprint().recorded())<a class="watch" href="#${page.shown().row().anchor()}">▶ Watch it step by step</a>@endif
 <p class="kicker">@if(!index.isEmpty())<a href="${index}">All scenarios</a> · @endif${index.isEmpty() ? "Anachron report · " : ""}${page.imprint().scenario()}</p>
 <h1>${page.question()}</h1>
-@if(!page.storyRest().isEmpty())<details class="cast"><summary>@template.prose(text = page.storyOpening())</summary>@template.prose(text = page.storyRest())</details>
-@elseif(!page.story().isEmpty())<p class="cast">@template.prose(text = page.story())</p>@endif
+@if(!page.storyRest().isEmpty())<details class="cast"><summary>@template.prose(parts = page.storyOpening())</summary>@template.prose(parts = page.storyRest())</details>
+@elseif(!page.story().isEmpty())<p class="cast">@template.prose(parts = page.storyParts())</p>@endif
 @template.reply(page = page)
 @template.glance(variant = page.shown(), named = page.shown() != page.variants().get(0))
 @template.words(words = page.words())

@@ -1,2 +1,3 @@
-@param String text
-!{var parts = text.split("`", -1);}@if(parts.length % 2 == 0)${text}@else@for(int i = 0; i < parts.length; i++)@if(i % 2 == 1)<code>${parts[i]}</code>@else${parts[i]}@endif@endfor@endif
+@import java.util.List
+@param List<String> parts
+@for(int i = 0; i < parts.size(); i++)@if(i % 2 == 1)<code>${parts.get(i)}</code>@else${parts.get(i)}@endif@endfor

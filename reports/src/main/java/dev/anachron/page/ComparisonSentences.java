@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 /** The second sentence of a derived answer: what the other variants change. */
 final class ComparisonSentences {
 
-    /** The cards have the results beyond these. */
-    private static final int CLAUSES_AT_MOST = 2;
+    
 
     private static final int NAMES_AT_MOST = 3;
     private static final int LONGEST_SET_UP = 48;
@@ -34,11 +33,13 @@ final class ComparisonSentences {
     private final Subject subject;
     private final Judged main;
     private final List<Judged> others;
+    private final Map<String, Distinction> setUps = new LinkedHashMap<>();
 
     ComparisonSentences(Report report, Subject subject, Judged main) {
         this.report = report;
         this.subject = subject;
         this.main = main;
+        report.variants().forEach(one -> setUps.put(one.variant().name(), Distinction.of(one, report)));
         this.others = report.variants().stream()
                 .filter(one -> !one.variant().name().equals(main.variant().name()))
                 .sorted(Comparator.comparing(one -> VariantHeadline.of(one, subject, report).wrong()))
@@ -58,17 +59,17 @@ final class ComparisonSentences {
         Map<String, List<Judged>> groups = grouped(this::result);
         if (groups.size() == 1 && groups.containsKey(result(main))) {
             return withMain ? "in every variant, " + result(main) : same();
-        } else if (isOneNumber() && (withMain || groups.size() > CLAUSES_AT_MOST)) {
+        } else if (isOneNumber() && (withMain || (groups.size() > 1 && !Phrases.counts(subject.name())))) {
             return (withMain ? own + ", against " : "that compares with ") + amounts(subject.name());
         }
-        Stream<String> results = groups.entrySet().stream()
-                .limit(CLAUSES_AT_MOST)
-                .map(group -> where(group.getValue()) + ", " + group.getKey());
+        // The first remedy and the last failure; the cards have the rest.
+        List<String> all = groups.entrySet().stream().map(group -> where(group.getValue()) + ", " + group.getKey()).toList();
+        Stream<String> results = Stream.of(all.get(0), all.get(all.size() - 1)).distinct();
         return (withMain ? own + "; " : "") + results.collect(Collectors.joining("; "));
     }
 
     /** Whether the subject's number is all that there is to say about each variant. */
-    private boolean isOneNumber() {
+    boolean isOneNumber() {
         return report.variants().stream().allMatch(one -> Double.isFinite(Findings.number(one, subject.name()))
                 && !(mark(one).wrong() && Findings.number(one, subject.name()) == 0)
                 && ResultSentences.reservation(one, subject, mark(one)).isEmpty());
@@ -76,15 +77,16 @@ final class ComparisonSentences {
 
     private String same() {
         return COSTS.stream()
-                .filter(this::differs)
-                .findFirst()
-                .map(cost -> "the variants differ in cost: " + ResultSentences.clause(main, cost) + ", against " + amounts(cost))
+                .filter(cost -> factor(cost) > CLEARLY_MORE)
+.max(Comparator.comparingDouble(this::factor))
+                .map(cost -> "the variants differ in cost: " + ResultSentences.clause(main, cost) + " there, against " + amounts(cost))
                 .orElseGet(() -> where(others) + ", too, " + result(main));
     }
 
-    private boolean differs(String cost) {
+    /** The greatest value divided by the least; NaN if a variant has none. */
+    private double factor(String cost) {
         List<Double> values = report.variants().stream().map(one -> Findings.number(one, cost)).sorted().toList();
-        return values.stream().allMatch(Double::isFinite) && values.get(values.size() - 1) > CLEARLY_MORE * values.get(0);
+        return values.get(values.size() - 1) / values.get(0);
     }
 
     /** {@code 18.7 ms with R=2 and 9 ms with R=1}; only the extremes if there are many. */
@@ -107,9 +109,9 @@ final class ComparisonSentences {
 
     /** {@code with R=2, W=2}, if a few words tell these variants from the others; otherwise their names. */
     String where(List<Judged> group) {
-        List<Distinction> setUps = group.stream().map(one -> Distinction.of(one, report)).toList();
-        String words = setUps.stream().map(one -> Enumerations.all(one.phrases())).collect(Collectors.joining(" or with "));
-        if (words.length() <= LONGEST_SET_UP && setUps.stream().allMatch(this::isUnique)) {
+        List<Distinction> own = group.stream().map(one -> setUps.getOrDefault(one.variant().name(), Distinction.NONE)).toList();
+        String words = own.stream().map(one -> Enumerations.all(one.phrases())).collect(Collectors.joining(" or with "));
+        if (words.length() <= LONGEST_SET_UP && own.stream().allMatch(this::isUnique)) {
             return "with " + words;
         }
         List<String> names = group.stream().map(one -> one.variant().name()).toList();
@@ -120,7 +122,7 @@ final class ComparisonSentences {
 
     private boolean isUnique(Distinction setUp) {
         return !setUp.phrases().isEmpty()
-                && report.variants().stream().filter(one -> Distinction.of(one, report).equals(setUp)).count() == 1;
+                && setUps.values().stream().filter(setUp::equals).count() == 1;
     }
 
     private String result(Judged judged) {

@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.explain.TransactionStories;
+
 import java.util.Comparator;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.base.Enumerations;
@@ -38,7 +40,10 @@ final class DerivedAnswer {
         this.others = new ComparisonSentences(report, subject, main);
     }
 
-    /** The index of the variant to tell: the first that goes wrong, else that with the worst number, else one with a story. */
+    /**
+     * The index of the variant to tell: the first that goes wrong; else the scenario as written, if it shows a number that
+     * it was meant to; else that with the worst number, or one with a story.
+     */
     static int mainVariant(Report report, Subject subject) {
         List<Judged> all = report.variants();
         List<VariantHeadline> marks = all.stream().map(one -> VariantHeadline.of(one, subject, report)).toList();
@@ -49,6 +54,7 @@ final class DerivedAnswer {
         return indexes.stream()
                 .filter(i -> marks.get(i).wrong())
                 .findFirst()
+                .or(() -> all.get(0).unanswered().stream().filter(limit -> limit.checker().equals(subject.name())).findFirst().map(limit -> 0))
                 .or(() -> indexes.stream().min(worstFirst))
                 .orElseThrow();
     }
@@ -82,7 +88,10 @@ final class DerivedAnswer {
         boolean answered = direct
                 ? outcome.isEmpty() || !addsNumber()
                 : List.of(Subject.OUTCOME, Subject.PROMISES).contains(asked);
-        return sentences(what, why, others.clauses(!answered || ResultSentences.reservation(main, subject, mark).isPresent()));
+        // Beside other variants, an error needs no more room: its card has the count and further harm.
+        boolean brief = direct && mark.wrong() && report.variants().size() > 1 && !others.isOneNumber();
+        boolean reserved = ResultSentences.reservation(main, subject, mark).isPresent();
+        return sentences(what, why, others.clauses(!brief && (!answered || reserved)));
     }
 
     /** Whether the subject's number says more than the story of one case. */
@@ -131,8 +140,10 @@ final class DerivedAnswer {
     private Optional<String> price() {
         Narrator narrator = new Narrator(main.dossier());
         return Focus.incident(main, Subject.named(Subject.OUTCOME))
+                .or(() -> VariantHeadline.silenceNanos(main) > 0 ? main.explainedNumber(Subject.OUTAGE) : Optional.empty())
                 .map(main::claims)
-                .flatMap(story -> narrator.outcome(story).map(what -> "but " + what + because(narrator, story)));
+                .or(() -> Optional.of(TransactionStories.ofScript(main.dossier())))
+                .flatMap(story -> narrator.outcome(story).map(what -> "on the way, " + what + because(narrator, story)));
     }
 
     private static String few(List<String> faults) {

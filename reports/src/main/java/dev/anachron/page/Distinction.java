@@ -1,5 +1,9 @@
 package dev.anachron.page;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 import dev.anachron.base.Counts;
 import dev.anachron.report.Judged;
 import java.util.List;
@@ -27,10 +31,16 @@ public record Distinction(List<String> phrases) {
         if (!first.variant().name().equals(judged.variant().name())) {
             return between(judged, first);
         }
-        return new Distinction(report.variants().stream()
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        report.variants().stream()
                 .skip(1)
                 .flatMap(other -> between(judged, other).phrases().stream())
-                .distinct()
+                .forEach(phrase -> counts.merge(phrase, 1, Integer::sum));
+        // Of many differences, those that most variants share are what the scenario is about.
+        int most = counts.values().stream().max(Comparator.naturalOrder()).orElse(0);
+        return new Distinction(counts.entrySet().stream()
+                .filter(one -> counts.size() <= PHRASES_AT_MOST || 2 * one.getValue() > most)
+                .map(Map.Entry::getKey)
                 .toList());
     }
 

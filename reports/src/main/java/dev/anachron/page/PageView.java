@@ -115,14 +115,25 @@ public record PageView(
         return variants.stream().anyMatch(variant -> variant.row().hasTransactions());
     }
 
-    /** The first sentences of the story, which leave room for the answer and the picture. */
-    public String storyOpening() {
-        return story.length() <= SHORT_STORY ? story : Texts.opening(story, SHORT_STORY);
+    /** The story in parts, of which every second one was between backquotes. */
+    public List<String> storyParts() {
+        return parts(story);
     }
 
-    /** The rest of the story, which opens on request. */
-    public String storyRest() {
-        return story.substring(storyOpening().length()).strip();
+    /** The parts of its first sentences, which leave room for the answer and the picture. */
+    public List<String> storyOpening() {
+        return parts(Texts.opening(story, SHORT_STORY));
+    }
+
+    /** The parts of the rest, which opens on request; none for a short story. */
+    public List<String> storyRest() {
+        String rest = story.strip().substring(Texts.opening(story, SHORT_STORY).length()).strip();
+        return rest.isEmpty() || story.length() <= SHORT_STORY ? List.of() : parts(rest);
+    }
+
+    private static List<String> parts(String text) {
+        String[] parts = text.split("`", -1);
+        return parts.length % 2 == 1 ? List.of(parts) : List.of(text);
     }
 
     /** Whether a node was elected in any variant. */

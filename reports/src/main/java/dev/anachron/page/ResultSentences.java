@@ -24,7 +24,7 @@ final class ResultSentences {
                     .flatMap(status -> Findings.names(atStake, status).stream())
                     .min(Comparator.comparing(name -> !judged.expectsBroken(name)))
                     .map(name -> clause(judged, name))
-                    .orElse("none of the expected promises was broken");
+                    .orElse("the expected promises held");
         }
         // A promise can break without any of the errors that are counted for it.
         String promise = Phrases.promiseOf(subject);
@@ -43,8 +43,16 @@ final class ResultSentences {
         return TwoHolders.of(judged).map(TwoHolders::clause).orElseGet(() -> silence > 0
                 ? silence(silence)
                 : Findings.names(judged.findings(), Status.UNKNOWN).isEmpty()
-                        ? "no promise was broken"
+                        ? kept(judged)
                         : "no broken promise was found");
+    }
+
+    private static String kept(Judged judged) {
+        return VariantHeadline.TELLING.stream()
+                .filter(promise -> Harm.isKept(judged, promise))
+                .findFirst()
+                .map(promise -> clause(judged, promise))
+                .orElse("no promise was broken");
     }
 
     private static String silence(long nanos) {

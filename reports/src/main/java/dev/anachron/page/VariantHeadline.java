@@ -44,7 +44,7 @@ public record VariantHeadline(String value, String what, String but, String styl
             new VariantHeadline("", "nothing to measure", "", OPEN);
 
     /** The promises to mention if nothing went wrong, the most telling first. */
-    private static final List<String> TELLING = List.of(
+    static final List<String> TELLING = List.of(
             "serializable",
             "mutual-exclusion",
             "linearizable",
@@ -187,7 +187,7 @@ public record VariantHeadline(String value, String what, String but, String styl
      * The longest time in which a client got no answer, although it was running itself and the
      * cluster had had time to start.
      */
-    private static long silenceNanos(Judged judged) {
+    static long silenceNanos(Judged judged) {
         if (!(Findings.number(judged, "unavailable-for") > 0)) {
             return 0;
         }

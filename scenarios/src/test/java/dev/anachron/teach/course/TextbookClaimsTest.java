@@ -1,6 +1,6 @@
 package dev.anachron.teach.course;
 
-import dev.anachron.page.Distinction;
+
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -107,6 +107,6 @@ class TextbookClaimsTest {
                 badge,
                 List.of(),
                 VariantHeadline.NONE,
-                TransactionCost.NONE, Distinction.NONE));
+                TransactionCost.NONE));
     }
 }
