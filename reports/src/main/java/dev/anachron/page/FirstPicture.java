@@ -1,5 +1,9 @@
 package dev.anachron.page;
 
+import dev.anachron.explain.TransactionStories;
+
+import dev.anachron.explain.Explanation;
+
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.Slide;
 
@@ -7,7 +11,6 @@ import dev.anachron.explain.Claim;
 import dev.anachron.report.Judged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.anachron.picture.view.summary.PictureCause;
 import dev.anachron.picture.view.summary.PictureSubject;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.picture.view.summary.SummaryPicture;
@@ -32,12 +35,10 @@ public final class FirstPicture {
 
     static SummaryPicture of(Judged judged, Recording recording, @Nullable Focus focus, VariantView.Why told, Subject subject, VariantHeadline mark) {
         PictureSubject plot = Focus.plot(judged, focus, told, subject, mark);
-        SummaryPicture lanes = SummaryPicture.of(
-                recording,
-                plot,
-                focus == null ? PictureCause.NONE : PictureCause.of(judged, focus.finding(), plot),
-                mark.wrong());
         List<Claim> story = focus == null ? List.of() : judged.claims(focus.finding());
-        return StoryDiagram.of(judged, story).map(lanes::with).orElse(lanes);
+        return StoryDiagram.of(judged, story.isEmpty() ? TransactionStories.ofScript(judged.dossier()) : story)
+                .map(diagram -> SummaryPicture.of(recording, plot, diagram, mark.wrong()))
+                .orElseGet(() -> SummaryPicture.of(
+                        recording, plot, judged.run().trace(), focus == null ? Explanation.ofSessions(judged.dossier()) : story, mark.wrong()));
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import dev.anachron.trace.TraceEvent;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Interval;
@@ -91,7 +93,7 @@ public final class SubjectSelector {
         }
         Optional<VariantView> wrong = Stream.concat(mentioned.stream(), variants.stream())
                 .filter(variant -> variant.row().mark().wrong())
-                .max(Comparator.comparing(variant -> shows(variant, subject)));
+                .max(Comparator.comparing(variant -> shows(report.variants().get(variants.indexOf(variant)), subject)));
         if (wrong.isPresent()) {
             return new Choice(wrong.orElseThrow().row().anchor());
         }
@@ -105,10 +107,11 @@ public final class SubjectSelector {
      * Whether the picture has the errors that the question is about. A lost write is not always
      * known, only that the result lacks some.
      */
-    private static boolean shows(VariantView variant, Subject subject) {
+    private static boolean shows(Judged judged, Subject subject) {
         return !Phrases.toldBy(subject.name()).equals("durability")
-                || variant.glance().captions().stream()
-                        .anyMatch(caption -> caption.wrong().equals(Kind.LOST.cry()));
+                || Focus.of(judged, subject)
+                        .filter(focus -> focus.wrong() != null && SimilarViolations.kind(judged.dossier(), focus, focus.wrong()) == Kind.LOST)
+                        .isPresent();
     }
 
     /** The greater, the worse for clients; 0 if the subject is not about them. */
@@ -197,7 +200,7 @@ public final class SubjectSelector {
                 feats.add(feat(one.noted(), wrong));
             } else if (one.operation() < 0 && !one.parties().isEmpty()) {
                 feats.add(new Feat(
-                        one.atNanos(), one.parties().get(0).name(), one.text(), "", wrong));
+                        one.atNanos(), one.parties().get(0).name(), one.text(), "", wrong, TraceEvent.NO_INPUT));
             }
         }
         return feats;
@@ -220,7 +223,7 @@ public final class SubjectSelector {
             does = "sees /" + informed.path() + ": " + Value.brief(informed.seen());
         }
         String node = noted.node().name();
-        return new Feat(noted.atNanos(), node, node + " " + does, decided, cry);
+        return new Feat(noted.atNanos(), node, node + " " + does, decided, cry, noted.cause());
     }
 
     private static String text(@Nullable Command command, Described otherwise) {

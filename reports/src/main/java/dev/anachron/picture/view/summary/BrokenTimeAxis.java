@@ -33,10 +33,10 @@ record BrokenTimeAxis(List<Panel> panels, List<Double> left, double width) {
         return FilmRecords.NONE;
     }
 
-    /** The first panel after this moment; -1 for none. */
+    /** The first panel that is not over at this moment; -1 for none. */
     int next(long nanos) {
         for (int i = 0; i < panels.size(); i++) {
-            if (panels.get(i).fromNanos() > nanos) {
+            if (panels.get(i).toNanos() >= nanos) {
                 return i;
             }
         }
@@ -51,5 +51,15 @@ record BrokenTimeAxis(List<Panel> panels, List<Double> left, double width) {
                         left.get(panel),
                         left.get(panel) + width)
                 .x(nanos);
+    }
+
+    /** The position of any moment; the left edge of the next panel if none shows it. */
+    double x(long nanos) {
+        int next = next(nanos);
+        return next < 0 ? right() : x(next, nanos);
+    }
+
+    double right() {
+        return left.get(left.size() - 1) + width;
     }
 }

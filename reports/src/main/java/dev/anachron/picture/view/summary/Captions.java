@@ -1,20 +1,19 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.explain.Change;
+
+import dev.anachron.player.CommandLabel;
+import dev.anachron.history.Operation;
+
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
-import dev.anachron.player.NodeStates;
-import dev.anachron.trace.States;
 
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -120,78 +119,26 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
                 : call.takes() || call.argument().isEmpty() ? call.key() : brief(call.argument());
     }
 
-    /** The fate of a lost write. */
-    static String lost(FilmRecords records, KeyEvents keyEvents, long atNanos) {
-        return keyEvents
-                .wrong()
-                .map(call -> replaced(records, keyEvents, call, atNanos)
-                        + records.name(call.client()) + "’s "
-                        + (call.adds()
-                                ? "addition"
-                                : call.command().function()
-                                        + (call.argument().isEmpty()
-                                                ? ""
-                                                : " of " + brief(call.argument())))
-                        + " is")
-                .orElse("");
+
+
+
+    /** The caption of a write of which the story does not know when it was lost. */
+    String lost(DrawnOperation call) {
+        String what = call.adds() ? "addition" : TitleWords.joined(call.command().function(), " of ", brief(call.argument()));
+        return "in the end, " + records.name(call.client()) + "’s " + what + " is";
     }
 
-    /**
-     * {@code n1 overwrites 1 with 2: }, if the written value was replaced at this moment; {@code 2 stays: },
-     * if it never took the place of another one; {@code both are told 2: }, if two additions led to
-     * the same sum.
-     */
-    private static String replaced(
-            FilmRecords records, KeyEvents keyEvents, DrawnOperation call, long atNanos) {
-        ValuePropagation news = new ValuePropagation(records, call.key());
-        String stays = news.winner(call);
-        if (!stays.isEmpty()) {
-            return brief(stays) + " stays: ";
+    /** A change by the value that it leaves, or else by its kind. */
+    static String name(Change change) {
+        Command command = change.command();
+        Operation operation = change.operation();
+        if (command == null) {
+            return "entry " + change.version().position();
+        } else if (command instanceof Command.Add) {
+            return operation == null || operation.value().equals(Value.NIL) ? "the addition" : operation.value().text();
         }
-        String before = call.servedBy() < 0 ? "" : news.at(call.servedBy(), atNanos - 1);
-        String after = call.servedBy() < 0 ? "" : news.at(call.servedBy(), atNanos);
-        if (!after.isEmpty()
-                && !before.equals(after)
-                && before.equals(ValuePropagation.value(call))) {
-            return records.name(call.servedBy()) + " overwrites " + brief(before) + " with "
-                    + brief(after) + ": ";
-        }
-        boolean same = call.adds()
-                && keyEvents.calls().stream()
-                        .anyMatch(
-                                one -> one.id() != call.id() && one.result().equals(call.result()));
-        return same ? "both are told " + call.result() + ": " : "";
-    }
-
-    /**
-     * {@code n1 and n3 both become proposer}: nodes that took the same role during this time, other
-     * than their first one. Empty if there are not several.
-     */
-    static String rivals(FilmRecords records, long fromNanos, long toNanos) {
-        SortedMap<String, SortedSet<String>> roles = new TreeMap<>();
-        for (NodeStates.Steps steps : records.film().interior().states()) {
-            if (!steps.name().equals(States.ROLE)) {
-                continue;
-            }
-            long at = 0;
-            for (int row = 0; row < steps.at().size(); row++) {
-                at += steps.at().get(row);
-                long role = steps.value().get(row);
-                if (at >= fromNanos
-                        && at <= toNanos
-                        && role >= 0
-                        && role != steps.value().get(0)) {
-                    roles.computeIfAbsent(
-                                    records.film().words().get((int) role), one -> new TreeSet<>())
-                            .add(records.name(steps.party()));
-                }
-            }
-        }
-        return roles.entrySet().stream()
-                .filter(one -> one.getValue().size() == 2)
-                .map(one -> String.join(" and ", one.getValue()) + " both become " + one.getKey())
-                .findFirst()
-                .orElse("");
+        String argument = CommandLabel.argument(command);
+        return command instanceof Command.Remove ? "the removal" : argument.isEmpty() ? "the " + command.function() : brief(argument);
     }
 
     /** The text of some values if it is short, or else their number. */

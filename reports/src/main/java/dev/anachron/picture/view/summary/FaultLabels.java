@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** Short names of faults for pictures. */
 final class FaultLabels {
-    private static final int LONGEST_NAME = 44;
+    private static final int LONGEST_NAME = 60;
 
     private FaultLabels() {}
 
@@ -30,8 +30,8 @@ final class FaultLabels {
         return switch (fault.type()) {
             case PAUSE, CRASH -> stopped(film, fault) + " " + state(fault);
             case PARTITION -> link(film, fault).orElse("network cut");
-            case DELAY, SLOWNESS -> "slow network";
-            case DISK -> "disk fault";
+            case DELAY, SLOWNESS -> or(fault, "slow network");
+            case DISK -> or(fault, "disk fault");
             case LOSS -> or(fault, "messages lost");
             case HOLD -> or(fault, "messages held");
             case REORDERING -> or(fault, "messages reordered");

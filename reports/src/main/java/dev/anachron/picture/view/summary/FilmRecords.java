@@ -1,7 +1,8 @@
 package dev.anachron.picture.view.summary;
 
+import java.util.stream.Stream;
+
 import dev.anachron.base.Command;
-import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -19,19 +20,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A film as a list of operations, messages and values instead of columns. */
+/** A film as a list of operations and values instead of columns. */
 final class FilmRecords {
     /** Stands for no party or no operation. */
     static final int NONE = -1;
 
-    private static final int LOST = 1;
-    private static final long SHORTLY = 8_000_000;
 
     private final Recording recording;
     private final Film film;
-    private final PictureCause cause;
+    private final List<String> names;
     private final List<DrawnOperation> calls;
-    private final List<DrawnMessage> messages;
 
     /**
      * A client's operation.
@@ -114,52 +112,22 @@ final class FilmRecords {
         }
     }
 
-    /** A message, from its sending until it was handled or lost. */
-    record DrawnMessage(int from, int to, long sentNanos, long endedNanos, Fate fate) {
-        boolean lost() {
-            return fate == Fate.LOST;
-        }
 
-        /** Whether it reached a node shortly before the node acted. */
-        boolean led(FilmRecords records, PictureSubject.Feat feat) {
-            long ago = feat.atNanos() - endedNanos;
-            return fate == Fate.CAME
-                    && from != to
-                    && !records.isClient(from)
-                    && records.name(to).equals(feat.node())
-                    && ago >= 0
-                    && ago <= SHORTLY;
-        }
-    }
-
-    /** The state of a message at the end of the run. */
-    enum Fate {
-        CAME,
-        LOST,
-        UNDER_WAY
-    }
 
     /** The values that a node had for some time, and their text. */
     record Held(long fromNanos, long toNanos, HeldValues values, String value, Version version) {}
 
-    FilmRecords(Recording recording, PictureCause cause) {
-        this.cause = cause;
+    FilmRecords(Recording recording) {
         this.recording = recording;
         this.film = recording.film();
         this.calls = calls(film, recording.history());
-        this.messages = messages(film);
+        this.names = film.parties().stream().map(Film.Party::name).toList();
     }
 
     PictureCause cause() {
-        return cause;
+        return PictureCause.NONE;
     }
 
-    /** {@code ", timestamp 357,936"} if the numbers of versions are the cause; otherwise empty. */
-    String numbered(Version version) {
-        return cause instanceof PictureCause.Versions versions && !version.equals(Version.NONE)
-                ? ", " + versions.word() + " " + Digits.grouped(version.position())
-                : "";
-    }
 
     Film film() {
         return film;
@@ -169,12 +137,29 @@ final class FilmRecords {
         return calls;
     }
 
-    List<DrawnMessage> messages() {
-        return messages;
-    }
 
     Optional<DrawnOperation> call(int id) {
         return calls.stream().filter(one -> one.id() == id).findFirst();
+    }
+
+    /** The wrong operation and the one that it missed. */
+    List<DrawnOperation> calls(PictureSubject subject) {
+        return Stream.of(subject.wrong(), subject.missed()).flatMap(id -> call(id).stream()).toList();
+    }
+
+    /** Whether the film has the events of this moment. */
+    boolean shows(long nanos) {
+        for (Film.Window window : film.windows()) {
+            if (window.fromNanos() <= nanos && nanos <= window.toNanos()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether the film follows the values of this object. */
+    boolean hasValues(String key) {
+        return film.interior().holdings().stream().anyMatch(one -> one.object().equals(key));
     }
 
     String name(int party) {
@@ -183,7 +168,7 @@ final class FilmRecords {
 
     /** The party with this name. */
     int party(String name) {
-        return film.parties().stream().map(Film.Party::name).toList().indexOf(name);
+        return names.indexOf(name);
     }
 
     boolean isClient(int party) {
@@ -230,24 +215,6 @@ final class FilmRecords {
         return List.copyOf(calls);
     }
 
-    private static List<DrawnMessage> messages(Film film) {
-        Film.Messages rows = film.messages();
-        List<DrawnMessage> messages = new ArrayList<>();
-        long sent = 0;
-        for (int row = 0; row < rows.from().size(); row++) {
-            sent += rows.sent().get(row);
-            long took = rows.ended().get(row);
-            long arrived = rows.arrived().get(row);
-            Fate fate = rows.fate().get(row) == LOST
-                    ? Fate.LOST
-                    : took < 0 && arrived < 0 ? Fate.UNDER_WAY : Fate.CAME;
-            // One that waits at a busy receiver until the end has arrived.
-            long ended = took >= 0 ? sent + took : arrived >= 0 ? sent + arrived : film.endNanos();
-            messages.add(new DrawnMessage(
-                    (int) rows.from().get(row), (int) rows.to().get(row), sent, ended, fate));
-        }
-        return List.copyOf(messages);
-    }
 
     /** The values of an object at a node during a time, each with its stretch. */
     List<Held> held(int party, String key, long fromNanos, long toNanos) {
@@ -279,14 +246,4 @@ final class FilmRecords {
         return held;
     }
 
-    /** The message of the merge that is the cause; empty for other causes, and if the film leaves it out. */
-    Optional<DrawnMessage> merge() {
-        return cause instanceof PictureCause.Merge merge
-                ? messages.stream()
-                        .filter(one -> one.sentNanos() == merge.sentNanos()
-                                && one.endedNanos() == merge.atNanos()
-                                && name(one.to()).equals(merge.to()))
-                        .findFirst()
-                : Optional.empty();
-    }
 }

@@ -35,14 +35,14 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
 
     static Lanes of(
             FilmRecords records,
-            KeyEvents keyEvents,
-            Predicate<Integer> shown,
+            KeyEvents keyEvents, NodeMoments ofNodes, Predicate<Integer> shown,
             double top,
             double widest) {
         List<Integer> parties =
-                parties(records, keyEvents).stream().filter(shown).toList();
+                parties(records, keyEvents, ofNodes.parties).stream().filter(shown).toList();
         double step = parties.size() > MANY ? widest * CLOSE : widest;
-        Set<Integer> beyond = beyond(records, keyEvents, parties);
+        NetworkCut sides = NetworkCut.of(records, keyEvents, ofNodes, parties);
+        Set<Integer> beyond = sides.beyond();
         List<Integer> near =
                 parties.stream().filter(one -> !beyond.contains(one)).toList();
         List<Integer> far = parties.stream().filter(beyond::contains).toList();
@@ -61,20 +61,11 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
             places.put(party, y);
             y += step;
         }
-        return new Lanes(places, cut, cuts(records, near, far), y - step);
+        return new Lanes(places, cut, sides.faults(), y - step);
     }
 
-    /** The faults that separate parties of one side from those of the other. */
-    private static List<Film.Fault> cuts(
-            FilmRecords records, List<Integer> near, List<Integer> far) {
-        return records.film().interior().grips().stream()
-                .filter(grip -> near.stream()
-                        .anyMatch(one -> cutFrom(grip, one).stream().anyMatch(far::contains)))
-                .map(grip -> records.film().faults().get(grip.fault()))
-                .toList();
-    }
 
-    private static List<Integer> parties(FilmRecords records, KeyEvents keyEvents) {
+    private static List<Integer> parties(FilmRecords records, KeyEvents keyEvents, Set<Integer> named) {
         Set<Integer> order = new LinkedHashSet<>();
         keyEvents.subject().feats().forEach(feat -> order.add(records.party(feat.node())));
         first(keyEvents).ifPresent(call -> add(order, call, true));
@@ -82,11 +73,12 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         Set<Integer> last = new LinkedHashSet<>();
         keyEvents.missed().ifPresent(call -> add(last, call, false));
         keyEvents.calls().forEach(call -> add(last, call, false));
+        named.stream().filter(records::isClient).forEach(last::add);
         last.removeAll(order);
-        List<Integer> nodes = IntStream.range(0, records.film().parties().size())
+        List<Integer> nodes = Stream.concat(named.stream(), IntStream.range(0, records.film().parties().size()).boxed())
+                .distinct()
                 .filter(party -> !records.isClient(party))
                 .filter(party -> !order.contains(party) && !last.contains(party))
-                .boxed()
                 .toList();
         long room = NODES_AT_MOST
                 - Stream.concat(order.stream(), last.stream())
@@ -116,43 +108,7 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         parties.add(call.client());
     }
 
-    /** The parties that the client and its node could not reach at that time. */
-    private static Set<Integer> beyond(
-            FilmRecords records, KeyEvents keyEvents, List<Integer> parties) {
-        if (parties.size() < 2) {
-            return Set.of();
-        }
-        if (!keyEvents.subject().feats().isEmpty()) {
-            return cutFrom(
-                    records, parties.get(0), keyEvents.subject().feats().get(0).atNanos());
-        }
-        long at = keyEvents
-                .wrong()
-                .map(DrawnOperation::invokedNanos)
-                .orElseGet(() -> keyEvents.calls().isEmpty()
-                        ? 0
-                        : keyEvents.calls().get(0).invokedNanos());
-        Set<Integer> beyond = cutFrom(records, parties.get(0), at);
-        if (first(keyEvents).filter(call -> call.servedBy() == parties.get(1)).isPresent()) {
-            beyond.addAll(cutFrom(records, parties.get(1), at));
-            beyond.remove(parties.get(1));
-        }
-        beyond.remove(parties.get(0));
-        return beyond;
-    }
 
-    private static Set<Integer> cutFrom(FilmRecords records, int from, long atNanos) {
-        Set<Integer> beyond = new LinkedHashSet<>();
-        List<Film.Fault> faults = records.film().faults();
-        for (NodeStates.Grip grip : records.film().interior().grips()) {
-            Film.Fault fault = faults.get(grip.fault());
-            if (fault.atNanos() > atNanos || fault.untilNanos() < atNanos) {
-                continue;
-            }
-            beyond.addAll(cutFrom(grip, from));
-        }
-        return beyond;
-    }
 
     /** The parties from which a fault cuts this one off. */
     static Set<Integer> cutFrom(NodeStates.Grip grip, int from) {
@@ -179,9 +135,10 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         return !Double.isNaN(cutY);
     }
 
-    /** Whether a line between two parties crosses the cut. */
-    boolean crosses(int from, int to) {
-        return isCut() && (of(from) < cutY) != (of(to) < cutY);
+    /** Whether a message meets the cut while it lasts. */
+    boolean crosses(DrawnMessage message) {
+        return cuts.stream().anyMatch(cut -> cut.atNanos() <= message.endedNanos() && message.sentNanos() <= cut.untilNanos())
+                && (of(message.from()) < cutY) != (of(message.to()) < cutY);
     }
 
     /** Those of these parties that a fault puts on another side than the first one that it cuts off. */

@@ -1,5 +1,10 @@
 package dev.anachron.picture.view.summary;
 
+
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.history.Operation;
+
 import dev.anachron.base.Counts;
 
 import java.util.List;
@@ -51,13 +56,30 @@ public record PictureSubject(
                 kind, FilmRecords.NONE, FilmRecords.NONE, 0, "", List.of(), silences);
     }
 
+    /** Whether it is one operation that stands for many, without an error. */
+    boolean isTypical() {
+        return wrong < 0 && missed >= 0;
+    }
+
+    /** A read may have missed several writes. This takes the read and the write that the story tells of. */
+    PictureSubject toldBy(List<Claim> story) {
+        for (Claim claim : story) {
+            if (kind == Kind.OLD && claim instanceof Conclusion.Stale stale && stale.operation().isRead()) {
+                Operation write = stale.change().operation();
+                return write == null ? this : new PictureSubject(kind, stale.operation().id(), write.id(), sinceNanos, extent);
+            }
+        }
+        return this;
+    }
+
     /**
      * An action of a node.
      *
      * @param decided the value that the node decided; empty for other actions
      * @param wrong why it is an error; empty if it is none
+     * @param cause the input that the node was handling
      */
-    public record Feat(long atNanos, String node, String caption, String decided, String wrong) {}
+    public record Feat(long atNanos, String node, String caption, String decided, String wrong, int cause) {}
 
     /** A time in which a client got no answer. */
     public record Silence(String client, long fromNanos, long toNanos) {

@@ -1,5 +1,8 @@
 package dev.anachron.picture.view.summary;
 
+
+import dev.anachron.explain.Copy;
+
 import dev.anachron.base.Command;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
@@ -31,6 +34,7 @@ final class StateBars {
     private final BrokenTimeAxis axis;
     private final Lanes lanes;
     private final double half;
+    private final List<MissingCopy> missing;
 
     /** By party, the stretches of its lane that are covered. */
     private final Map<Integer, List<Box>> covered = new TreeMap<>();
@@ -52,14 +56,14 @@ final class StateBars {
      *
      * @param lock whether it is a client's lock, not the reign of a node
      * @param feat the action of which the value tells; null for none
-     * @param numbered the number of the value's version, if that matters
+     * @param lack the change that a node without a value lacks; often empty
      */
     private record State(
             Standing standing,
             String value,
             boolean lock,
             @Nullable Feat feat,
-            String numbered) {
+            String lack) {
         State(Standing standing, String value, boolean lock) {
             this(standing, value, lock, null, "");
         }
@@ -78,6 +82,7 @@ final class StateBars {
         this.axis = axis;
         this.lanes = lanes;
         this.half = half;
+        this.missing = MissingCopy.of(records, keyEvents);
     }
 
     void draw() {
@@ -179,7 +184,7 @@ final class StateBars {
                 boolean stopped = isStopped(party, from, cuts.get(next));
                 drawBar(
                         state,
-                        late(panel, party),
+                        late(party, from, cuts.get(next)),
                         axis.x(panel, from),
                         axis.x(panel, cuts.get(next)),
                         party,
@@ -228,7 +233,8 @@ final class StateBars {
 
     private SortedSet<Long> cuts(Panel panel, int party, List<Held> held) {
         SortedSet<Long> cuts = new TreeSet<>(List.of(panel.fromNanos(), panel.toNanos()));
-        held.forEach(one -> cuts.add(one.fromNanos()));
+        held.forEach(one -> cuts.addAll(List.of(one.fromNanos(), one.toNanos())));
+        missing(party).ifPresent(copy -> cuts.add(copy.atNanos()));
         keyEvents.subject().feats().forEach(feat -> cuts.add(feat.atNanos()));
         for (Film.Reign reign : records.film().reigns()) {
             if (reign.party() == party) {
@@ -241,7 +247,7 @@ final class StateBars {
                 cuts.addAll(List.of(tenure.fromNanos(), tenure.toNanos()));
             }
         }
-        records.merge().ifPresent(merge -> cuts.add(merge.endedNanos()));
+        keyEvents.claims(Copy.Merged.class).forEach(merge -> cuts.add(merge.atNanos()));
         cuts.removeIf(at -> !panel.has(at));
         return cuts;
     }
@@ -256,13 +262,13 @@ final class StateBars {
         if (feat != null) {
             return new State(Standing.HAS, feat.decided(), false, feat, "");
         }
-        if (records.cause() instanceof PictureCause.Merge merge
-                && axis.panel(at) == axis.panel(merge.atNanos())) {
-            boolean merges = merge.to().equals(records.name(party));
-            if (merges || merge.from().equals(records.name(party))) {
+        Copy.Merged merge = keyEvents.claims(Copy.Merged.class).findFirst().orElse(null);
+        if (merge != null && axis.panel(at) == axis.panel(merge.atNanos())) {
+            boolean merges = merge.message().to().name().equals(records.name(party));
+            if (merges || merge.message().from().name().equals(records.name(party))) {
                 return new State(
                         Standing.HAS,
-                        (merges && at < merge.atNanos() ? "no " : "") + merge.item(),
+                        (merges && at < merge.atNanos() ? "no " : "") + merge.item().text(),
                         false);
             }
         }
@@ -286,12 +292,17 @@ final class StateBars {
         if (records.isClient(party)) {
             return new State(holds(party, at), "", true);
         }
-        return new State(
-                value.isEmpty() || !asked(party, at) ? Standing.NONE : Standing.HAS,
-                value,
-                false,
-                null,
-                now.map(one -> records.numbered(one.version())).orElse(""));
+        if (!value.isEmpty()) {
+            return new State(missing(party).isPresent() || asked(party, at) ? Standing.HAS : Standing.NONE, value, false);
+        }
+        return missing(party)
+                .filter(copy -> copy.holdsAt(records, keyEvents.key(), at))
+                .map(copy -> new State(Standing.HAS, "", false, null, copy.text()))
+                .orElse(new State(Standing.NONE, "", false));
+    }
+
+    private Optional<MissingCopy> missing(int party) {
+        return missing.stream().filter(copy -> copy.party() == party).findFirst();
     }
 
     /**
@@ -349,24 +360,12 @@ final class StateBars {
         return fault.atNanos() < toNanos && fault.untilNanos() > fromNanos;
     }
 
-    /**
-     * Why a node could not give the newer value: {@code 7 comes 16 ms later}. Empty in other
-     * panels than that of the wrong answer.
-     */
-    private String late(int panel, int party) {
-        DrawnOperation wrong = keyEvents
-                .wrong()
-                .filter(one -> keyEvents.subject().kind().ofRead())
-                .orElse(null);
-        String missed = keyEvents.missed().map(ValuePropagation::value).orElse("");
-        if (wrong == null || missed.isEmpty() || axis.panel(wrong.returnedNanos()) != panel) {
-            return "";
-        }
-        return new ValuePropagation(records, wrong.key())
-                .next(party, axis.panels().get(panel).toNanos())
-                .filter(one -> one.value().equals(missed))
-                .map(one -> Captions.brief(missed) + " comes "
-                        + FaultLabels.span(one.fromNanos() - wrong.returnedNanos()) + " later")
+
+    /** Why a node could not give the newer value; empty except for the bar from which it answered. */
+    private String late(int party, long fromNanos, long toNanos) {
+        return missing(party)
+                .filter(copy -> fromNanos < copy.atNanos() && copy.atNanos() <= toNanos)
+                .map(copy -> copy.note(records, keyEvents.key()))
                 .orElse("");
     }
 
@@ -411,7 +410,7 @@ final class StateBars {
                     List.of(
                             lock ? "believes it has the lock" : "believes it leads",
                             lock ? "lock is over" : "");
-                default -> List.of();
+                default -> List.of(state.lack());
             };
         }
         String has = "has " + value;
@@ -420,7 +419,7 @@ final class StateBars {
             case BELIEVES -> List.of("believes it leads, " + has, has, value);
             default ->
                 late.isEmpty()
-                        ? List.of(has + state.numbered(), has, value)
+                        ? List.of( has, value)
                         : List.of(has + "; " + late, has, value);
         };
     }

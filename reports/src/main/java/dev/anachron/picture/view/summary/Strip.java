@@ -27,16 +27,18 @@ final class Strip {
     private static final int FEW = 2;
 
     private final FilmRecords records;
-    private final KeyEvents keyEvents;
+    private final PictureSubject subject;
+    private final List<DrawnOperation> shown;
     private final Canvas canvas;
     private final double left;
     private final double right;
     private final Ruler ruler;
     private final List<Integer> clients;
 
-    Strip(FilmRecords records, KeyEvents keyEvents, Canvas canvas, double left, double right) {
+    Strip(FilmRecords records, PictureSubject subject, List<DrawnOperation> shown, Canvas canvas, double left, double right) {
         this.records = records;
-        this.keyEvents = keyEvents;
+        this.subject = subject;
+        this.shown = shown;
         this.canvas = canvas;
         this.left = left;
         this.right = right;
@@ -50,7 +52,7 @@ final class Strip {
      */
     private List<Integer> clients() {
         List<Integer> wronged = Stream.concat(
-                        keyEvents.wrong().stream(), records.calls().stream().filter(this::wrong))
+                        records.call(subject.wrong()).stream(), records.calls().stream().filter(this::wrong))
                 .map(DrawnOperation::client)
                 .distinct()
                 .sorted(Comparator.comparing(records::name))
@@ -59,24 +61,24 @@ final class Strip {
             return wronged;
         }
         // A client that only looks at the end would make the run seem empty.
-        boolean busy = !keyEvents.calls().isEmpty()
+        boolean busy = !shown.isEmpty()
                 && records.calls().stream()
                                 .filter(one ->
-                                        one.client() == keyEvents.calls().get(0).client())
+                                        one.client() == shown.get(0).client())
                                 .count()
                         > FEW;
-        List<DrawnOperation> all = busy ? keyEvents.calls().subList(0, 1) : records.calls();
+        List<DrawnOperation> all = busy ? shown.subList(0, 1) : records.calls();
         return all.stream().map(DrawnOperation::client).distinct().toList();
     }
 
     private boolean wrong(DrawnOperation call) {
-        return switch (keyEvents.subject().kind()) {
+        return switch (subject.kind()) {
             case NOTHING -> false;
             // Only the longest wait, and the transaction that shows the contradiction.
-            case WAITED, MIXED -> call.id() == keyEvents.subject().wrong();
+            case WAITED, MIXED -> call.id() == subject.wrong();
             default ->
                 call.mark() == Highlights.OLD
-                        || call.id() == keyEvents.subject().wrong();
+                        || call.id() == subject.wrong();
         };
     }
 
@@ -131,7 +133,7 @@ final class Strip {
                 .orElse("");
         canvas.text(Styles.BIG, Anchor.START, 0, bottom - 4, fitting);
         if (right > 500 && Styles.BIG.width(fitting + " are told") < left) {
-            String told = keyEvents.subject().kind().ofRead()
+            String told = subject.kind().ofRead()
                     ? clients.size() == 1 ? "is told" : "are told"
                     : "";
             canvas.text(
@@ -145,14 +147,14 @@ final class Strip {
 
     /** Writes the number of wrong answers as a legend. On the time axis it would look like a burst of them. */
     private void drawCount(List<DrawnOperation> wrong, double bottom) {
-        if (keyEvents.subject().kind() == PictureSubject.Kind.WAITED) {
+        if (subject.kind() == PictureSubject.Kind.WAITED) {
             wrong.forEach(one -> drawWait(one, bottom));
             return;
         }
         boolean adds = wrong.stream().allMatch(DrawnOperation::adds);
-        String extent = keyEvents.subject().extent();
+        String extent = subject.extent();
         String text =
-                extent.isEmpty() ? keyEvents.subject().kind().count(wrong.size(), adds) : extent;
+                extent.isEmpty() ? subject.kind().count(wrong.size(), adds) : extent;
         canvas.text(Styles.BOLD.and(Styles.ERROR), Anchor.START, 0, 10.5, text);
     }
 

@@ -1,0 +1,296 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.explain.Copy;
+
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.base.SimTime;
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.Label;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.player.Film;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import dev.anachron.picture.view.summary.SummaryPicture.Caption;
+
+/** Draws the whole run as a strip, and below it the moments of its story, with a lane for each party. */
+final class LanePicture {
+    /** The space beside a caption, for its number and a margin. */
+    private static final double CAPTION = 32;
+
+    private static final double LINE = 17;
+
+    /** Smaller errors of clocks are not mentioned. */
+    private static final long CLOCK_NANOS = 1_000_000;
+
+    /** If at least this share of a client's operations are reads, or writes, its label says so. */
+    private static final double MOST = 0.85;
+
+    private final FilmRecords records;
+    private final KeyEvents keyEvents;
+    private final NodeMoments ofNodes;
+    private final List<Panel> panels;
+    private final Set<Integer> involved;
+
+    LanePicture(FilmRecords records, KeyEvents keyEvents) {
+        this.records = records;
+        this.keyEvents = keyEvents;
+        this.ofNodes = new NodeMoments(records, keyEvents);
+        this.panels = Panels.of(records, keyEvents, ofNodes.moments);
+        this.involved = involved();
+    }
+
+    /** The parties on whose lanes something happens, found by a draft with all lanes. */
+    private Set<Integer> involved() {
+        Canvas draft = new Canvas();
+        BrokenTimeAxis axis = BrokenTimeAxis.of(panels, 0, Format.WIDE.width(), Format.WIDE.gap());
+        Lanes lanes = Lanes.of(records, keyEvents, ofNodes, party -> true, 0, Format.WIDE.step());
+        StateBars bars = new StateBars(records, keyEvents, draft, axis, lanes, Format.WIDE.half());
+        bars.draw();
+        MessageArrows arrows =
+                new MessageArrows(keyEvents, ofNodes, draft, axis, lanes, bars, false);
+        arrows.draw();
+        Set<Integer> parties = new TreeSet<>(bars.parties());
+        parties.addAll(arrows.parties());
+        keyEvents.wrong().ifPresent(call -> parties.add(call.client()));
+        keyEvents.missed().ifPresent(call -> parties.add(call.client()));
+        keyEvents.subject().feats().forEach(feat -> parties.add(records.party(feat.node())));
+        parties.addAll(ofNodes.parties);
+        return parties;
+    }
+
+    Drawing draw(Format format) {
+        Canvas canvas = new Canvas();
+        
+        double left = Math.max(
+                format.left(records),
+                involved.stream()
+                        .map(party -> clock(party, format.narrow()))
+                        .mapToDouble(text -> Styles.SMALL.width(text) + 4)
+                        .max()
+                        .orElse(0));
+        Strip strip = new Strip(records, keyEvents.subject(), keyEvents.calls(), canvas, left, format.width());
+        double top = strip.bottom() + (format.narrow() ? 36 : 32);
+        boolean alone = keyEvents
+                .wrong()
+                .flatMap(one -> keyEvents.missed().filter(other -> other.client() == one.client()))
+                .isPresent();
+        BrokenTimeAxis axis = BrokenTimeAxis.of(panels, left, format.width(), format.gap());
+        double room = axis.width() - CAPTION;
+        boolean two = !format.narrow()
+                && panels.stream().anyMatch(one -> !fits(shortened(one, room), one, room));
+        double first = top + (format.narrow() ? 44 : 48) + (alone ? 16 : 0) + (two ? LINE : 0);
+        Lanes lanes = Lanes.of(records, keyEvents, ofNodes,
+                party -> involved.isEmpty() || involved.contains(party),
+                first,
+                format.step());
+        double bottom = lanes.bottom() + format.half() + 6;
+        magnify(canvas, strip, new Box(left, top, format.width() - left, bottom - top));
+        strip.draw();
+        head(canvas, axis, top, format.narrow());
+        StateBars enlarged = new StateBars(records, keyEvents, canvas, axis, lanes, format.half());
+        enlarged.draw();
+        names(canvas, lanes, format.narrow());
+        new MessageArrows(keyEvents, ofNodes, canvas, axis, lanes, enlarged, format.narrow())
+                .draw();
+        if (keyEvents.claims(Copy.Merged.class).findAny().isEmpty()) { // the arrow would cross the merge
+            order(canvas, axis, lanes, format);
+        }
+        for (int i = 0; i < panels.size(); i++) {
+            canvas.text(
+                    Styles.MUTED,
+                    Anchor.MIDDLE,
+                    axis.left().get(i) + axis.width() / 2,
+                    bottom + 16,
+                    SimTime.moment(panels.get(i).atNanos()));
+        }
+        return format.drawing(canvas, bottom + 20, captions());
+    }
+
+    List<Caption> captions() {
+        return panels.stream()
+                .map(one -> new Caption(one.caption(), one.wrong()))
+                .toList();
+    }
+
+    /** Connects the moments in the strip with the panels that enlarge them. */
+    private void magnify(Canvas canvas, Strip strip, Box box) {
+        double from = strip.x(panels.get(0).fromNanos()) - 2;
+        double to = Math.max(from + 5, strip.x(panels.get(panels.size() - 1).toNanos()) + 2);
+        double y = strip.bottom();
+        canvas.polygon(
+                Styles.GROUND,
+                "",
+                new Position(from, y),
+                new Position(to, y),
+                new Position(box.right(), box.y()),
+                new Position(box.right(), box.bottom()),
+                new Position(box.x(), box.bottom()),
+                new Position(box.x(), box.y()));
+        canvas.box(Styles.LENS, new Box(from, 13, to - from, y - 13), "");
+    }
+
+    private static void head(Canvas canvas, BrokenTimeAxis axis, double top, boolean narrow) {
+        for (int i = 0; i < axis.panels().size(); i++) {
+            Panel panel = axis.panels().get(i);
+            double x = axis.left().get(i) + (narrow ? 2 : 6);
+            canvas.add(new Mark.Dots(
+                    Styles.NUMBER, Shape.CIRCLE, 20, List.of(new Position(x + 10, top + 15))));
+            canvas.text(Styles.INVERSE, Anchor.MIDDLE, x + 10, top + 19.5, Integer.toString(i + 1));
+            if (!narrow) {
+                caption(canvas, panel, x + 26, top + 20, axis.width() - CAPTION);
+            }
+        }
+    }
+
+    private static void caption(Canvas canvas, Panel panel, double x, double y, double width) {
+        String whole = shortened(panel, width);
+        double room = width - cry(panel);
+        if (fits(whole, panel, width)) {
+            boolean big = Styles.BIG.width(whole) <= room;
+            canvas.text(
+                    big ? Styles.BIG : Styles.BOLD,
+                    x,
+                    y,
+                    whole,
+                    (big ? Styles.BIG : Styles.BOLD).and(Styles.ERROR),
+                    panel.wrong());
+            return;
+        }
+        int cut = TextWidth.fitting(whole, Styles.BOLD, width);
+        canvas.text(Styles.BOLD, Anchor.START, x, y, whole.substring(0, cut));
+        // What does not fit is in the picture, too.
+        String below = fits(whole.substring(cut).strip(), panel, width)
+                ? whole.substring(cut).strip()
+                : "";
+        canvas.text(Styles.BOLD, x, y + LINE, below, Styles.BOLD.and(Styles.ERROR), panel.wrong());
+    }
+
+    /** The room that it takes. */
+    private static double cry(Panel panel) {
+        return panel.wrong().isEmpty() ? 0 : Styles.BIG.width(panel.wrong()) + 9;
+    }
+
+    /** Without its end if there is no room for it: the picture shows it. */
+    private static String shortened(Panel panel, double width) {
+        String whole = panel.title() + panel.end();
+        return Styles.BIG.width(whole) <= width - cry(panel) ? whole : panel.title();
+    }
+
+    /** Whether it needs one line only. */
+    private static boolean fits(String caption, Panel panel, double width) {
+        return Styles.BOLD.width(caption) <= width - cry(panel);
+    }
+
+    private void names(Canvas canvas, Lanes lanes, boolean narrow) {
+        lanes.y().forEach((party, y) -> {
+            String name = records.name(party);
+            String clock = clock(party, narrow);
+            double line = y + (clock.isEmpty() ? 4.5 : -2.5);
+            canvas.text(
+                    Styles.BIG,
+                    0,
+                    line,
+                    name,
+                    Styles.SMALL,
+                    narrow ? "" : role(party));
+            if (!clock.isEmpty()) {
+                canvas.text(Styles.SMALL, Anchor.START, 0, y + 13, clock);
+            }
+        });
+        if (lanes.isCut() && !narrow) {
+            canvas.text(Styles.BOLD, Anchor.START, 0, lanes.cutY() + 4.5, "network cut");
+        }
+    }
+
+    /** How wrong a party's clock is at the time of the error; empty if it is right. */
+    private String clock(int party, boolean narrow) {
+        long error = records.clockError(party, moment());
+        return Math.abs(error) < CLOCK_NANOS
+                ? ""
+                : (narrow ? "" : "clock ")
+                        + FaultLabels.span(Math.abs(error))
+                        + (error > 0 ? " fast" : " slow");
+    }
+
+    /** The time of the error. */
+    private long moment() {
+        List<PictureSubject.Feat> feats = keyEvents.subject().feats();
+        return feats.isEmpty()
+                ? keyEvents.wrong().orElse(keyEvents.calls().get(0)).returnedNanos()
+                : feats.get(feats.size() - 1).atNanos();
+    }
+
+    private String role(int party) {
+        if (records.isClient(party)) {
+            double reads = records.calls().stream()
+                    .filter(one -> one.client() == party)
+                    .filter(one -> !one.locks() && !one.isTransaction())
+                    .mapToInt(one -> one.read() ? 1 : 0)
+                    .average()
+                    .orElse(1 / 2.0);
+            return reads >= MOST ? "reads" : reads <= 1 - MOST ? "writes" : "";
+        }
+        long at = moment();
+        List<Film.Reign> reigns = records.film().reigns().stream()
+                .filter(one -> one.fromNanos() <= at && one.toNanos() > at)
+                .toList();
+        boolean alone = reigns.size() == 1 || !keyEvents.subject().feats().isEmpty();
+        return reigns.stream()
+                .filter(one -> one.party() == party)
+                .findFirst()
+                .map(own ->
+                        alone ? "leader" : own.outvotedNanos() <= at ? "old leader" : "new leader")
+                .orElse("");
+    }
+
+    /**
+     * Draws an arrow from the end of the missed write to the beginning of the operation that should
+     * have seen it.
+     */
+    private void order(Canvas canvas, BrokenTimeAxis axis, Lanes lanes, Format format) {
+        DrawnOperation missed = keyEvents.missed().orElse(null);
+        DrawnOperation wrong = keyEvents.wrong().orElse(null);
+        if (missed == null
+                || wrong == null
+                || missed.returnedNanos() > wrong.invokedNanos()
+                || !keyEvents.subject().kind().ofRead()) {
+            return;
+        }
+        int from = axis.panel(missed.returnedNanos());
+        int to = axis.panel(wrong.invokedNanos());
+        if (from < 0 || to < 0) {
+            return;
+        }
+        double x = axis.x(from, missed.returnedNanos()) + 2;
+        double endX = axis.x(to, wrong.invokedNanos()) - 3;
+        double y = lanes.of(missed.client());
+        double endY = lanes.of(wrong.client());
+        double bend = Math.max(20, (endX - x) * 0.6);
+        double lift = y == endY ? -26 : 0;
+        canvas.add(new Mark.Curve(
+                Styles.ORDER,
+                new Position(x, y),
+                new Position(x + bend, y + lift),
+                new Position(endX - bend, endY + lift),
+                new Position(endX, endY)));
+        if (!format.narrow()) {
+            String later =
+                    FaultLabels.span(wrong.invokedNanos() - missed.returnedNanos()) + " later";
+            canvas.label(
+                    Styles.ERROR_NOTE,
+                    Anchor.MIDDLE,
+                    (x + endX) / 2,
+                    (y + endY) / 2 + (lift == 0 ? 4.5 : lift + 1),
+                    Label.Reach.NEARBY,
+                    later);
+        }
+    }
+
+}

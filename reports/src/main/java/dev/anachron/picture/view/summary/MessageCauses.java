@@ -1,0 +1,189 @@
+package dev.anachron.picture.view.summary;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import dev.anachron.trace.TraceEvent.Delivered;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import dev.anachron.trace.TraceEvent.Noted;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.Set;
+import java.util.stream.Stream;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.picture.view.summary.DrawnMessage.Fate;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.TimerFired;
+import dev.anachron.trace.TraceEvent.Completed;
+
+/** The messages of a film, connected by the causes that the trace gives them. */
+final class MessageCauses {
+    /** Periodic timers make chains of causes as long as the run. */
+    private static final int DEPTH = 16;
+
+    private final FilmRecords records;
+    private final List<DrawnMessage> messages = new ArrayList<>();
+    private final Map<Integer, DrawnMessage> byInput = new HashMap<>();
+    private final Map<Integer, List<DrawnMessage>> byCause = new HashMap<>();
+    private final Map<Integer, Integer> timerCauses = new HashMap<>();
+
+    /** By operation, the input with which it ended. */
+    private final Map<Integer, Integer> completions = new HashMap<>();
+
+    /** By input, the operation that its handler answered or ended. */
+    private final Map<Integer, Integer> answered = new HashMap<>();
+
+    /** Reads the trace once, for the messages that were sent until this moment. */
+    MessageCauses(FilmRecords records, Trace trace, long untilNanos) {
+        this.records = records;
+        Map<Long, Sent> sends = new HashMap<>();
+        Map<Long, Sent> underWay = new LinkedHashMap<>();
+        for (TraceEvent event : trace.events()) {
+            if (event.atNanos() > untilNanos && underWay.isEmpty()) {
+                break;
+            } else if (event instanceof Delivered came) {
+                underWay.remove(came.id());
+                add(sends.get(came.id()), came.atNanos(), Fate.CAME, came.number());
+            } else if (event instanceof Dropped lost) {
+                add(underWay.remove(lost.id()), lost.atNanos(), Fate.LOST, TraceEvent.NO_INPUT);
+            } else if (event.atNanos() > untilNanos || !records.shows(event.atNanos())) {
+                continue;
+            } else if (event instanceof Sent sent) {
+                sends.put(sent.id(), sent);
+                underWay.put(sent.id(), sent);
+            } else if (event instanceof TimerFired timer) {
+                timerCauses.put(timer.number(), timer.cause());
+            } else if (event instanceof Completed end) {
+                completions.put(end.operation(), end.cause());
+                answered.put(end.cause(), end.operation());
+                delivery(end.cause()).ifPresent(answer -> answered.put(answer.sent().cause(), end.operation()));
+            }
+        }
+        underWay.values().forEach(sent -> add(sent, records.film().endNanos(), Fate.UNDER_WAY, TraceEvent.NO_INPUT));
+        messages.sort(Comparator.comparingLong(DrawnMessage::sentNanos));
+        List.of(byInput, byCause, timerCauses, answered).forEach(map -> map.remove(TraceEvent.NO_INPUT));
+    }
+
+    private void add(@Nullable Sent sent, long endedNanos, Fate fate, int input) {
+        if (sent != null) {
+            DrawnMessage message = new DrawnMessage(sent, records.party(sent.from().name()), records.party(sent.to().name()), endedNanos, fate, input);
+            messages.add(message);
+            byInput.put(input, message);
+            byCause.computeIfAbsent(sent.cause(), unused -> new ArrayList<>()).add(message);
+        }
+    }
+
+    /** In the order of their sending. */
+    Stream<DrawnMessage> sentBetween(long fromNanos, long toNanos) {
+        return messages.stream().filter(one -> one.sentNanos() >= fromNanos && one.sentNanos() <= toNanos);
+    }
+
+    Optional<DrawnMessage> delivery(int input) {
+        return Optional.ofNullable(byInput.get(input));
+    }
+
+    /** The messages that the handler of an input sent. */
+    List<DrawnMessage> sentBy(int input) {
+        return byCause.getOrDefault(input, List.of());
+    }
+
+    /** The operation that the handler of a fact answered. */
+    Optional<DrawnOperation> operation(Noted noted) {
+        return records.call(answered.getOrDefault(noted.cause(), FilmRecords.NONE));
+    }
+
+    /** The message with which an operation ended. */
+    Optional<DrawnMessage> answer(DrawnOperation call) {
+        return delivery(completions.getOrDefault(call.id(), TraceEvent.NO_INPUT));
+    }
+
+    /** The messages of its client, without those about other things, such as its session. */
+    List<DrawnMessage> requests(DrawnOperation call) {
+        List<DrawnMessage> all = sentBetween(call.invokedNanos(), call.returnedNanos() - 1)
+                .filter(one -> one.from() == call.client())
+                .toList();
+        List<DrawnMessage> own = all.stream()
+                .filter(one -> one.sent().message() instanceof Request request && request.command().equals(call.command()))
+                .toList();
+        return own.isEmpty() ? all : own;
+    }
+
+    /** The chain of messages that led to the end of an operation, the last one first. */
+    List<DrawnMessage> chain(DrawnOperation call) {
+        List<DrawnMessage> chain = new ArrayList<>();
+        int input = completions.getOrDefault(call.id(), TraceEvent.NO_INPUT);
+        for (int step = 0; step < DEPTH; step++) {
+            DrawnMessage message = byInput.get(input);
+            if (message == null) {
+                input = timerCauses.getOrDefault(input, TraceEvent.NO_INPUT);
+            } else if (message.sentNanos() >= call.invokedNanos() && concerns(message, call)) {
+                chain.add(message);
+                input = message.sent().cause();
+            } else {
+                break;
+            }
+        }
+        return chain;
+    }
+
+    /** The messages that led to the end of an operation, and those that its requests led to until then. */
+    List<DrawnMessage> of(DrawnOperation call) {
+        long untilNanos = answer(call).map(DrawnMessage::sentNanos).orElse(call.returnedNanos());
+        List<DrawnMessage> effects = new ArrayList<>(requests(call));
+        Set<List<Object>> kinds = new HashSet<>();
+        for (int i = 0; i < effects.size(); i++) {
+            for (DrawnMessage next : sentBy(effects.get(i).input())) {
+                if (next.sentNanos() < untilNanos && concerns(next, call) && kinds.add(List.of(next.from(), next.to(), next.type()))) {
+                    effects.add(next);
+                }
+            }
+        }
+        effects.removeIf(one -> isBetweenNodes(one) && !one.lost() && one.endedNanos() > untilNanos);
+        return Stream.concat(rounds(chain(call), untilNanos).stream(), effects.stream()).distinct().toList();
+    }
+
+    /** The message that a node handled, and if that is a reply, the node's question to all and the replies until then. */
+    List<DrawnMessage> roundBefore(int input) {
+        DrawnMessage last = byInput.get(input);
+        if (last == null) {
+            return List.of();
+        }
+        return delivery(last.sent().cause())
+                .filter(question -> question.from() == last.to())
+                .map(question -> rounds(List.of(last, question), last.endedNanos()))
+                .orElse(List.of(last));
+    }
+
+    /** A cause names only the reply that completed a quorum. This adds the rest of each broadcast, with its replies. */
+    private List<DrawnMessage> rounds(List<DrawnMessage> chain, long untilNanos) {
+        Set<DrawnMessage> all = new LinkedHashSet<>(chain);
+        for (DrawnMessage link : chain) {
+            for (DrawnMessage other : sentBy(link.sent().cause())) {
+                if (isBetweenNodes(other) && other.type().equals(link.type()) && (other.lost() || other.endedNanos() <= untilNanos)) {
+                    all.add(other);
+                    sentBy(other.input()).stream()
+                            .filter(reply -> reply.to() == other.from() && reply.came() && reply.endedNanos() <= untilNanos)
+                            .forEach(all::add);
+                }
+            }
+        }
+        return List.copyOf(all);
+    }
+
+    private boolean concerns(DrawnMessage message, DrawnOperation call) {
+        return message.from() == call.client() || message.to() == call.client() || isBetweenNodes(message);
+    }
+
+    boolean isBetweenNodes(DrawnMessage message) {
+        return !records.isClient(message.from()) && !records.isClient(message.to());
+    }
+}

@@ -1,0 +1,42 @@
+package dev.anachron.picture.view.summary;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Change;
+
+/**
+ * A node that answered without a change.
+ *
+ * @param logged whether its log had the change, which it had not executed
+ */
+record MissingCopy(int party, Change change, long atNanos, boolean logged) {
+    static List<MissingCopy> of(FilmRecords records, KeyEvents keyEvents) {
+        return Stream.concat(
+                        keyEvents.claims(Copy.Lacked.class).map(one -> new MissingCopy(records.party(one.node().name()), one.change(), one.atNanos(), false)),
+                        keyEvents.claims(Copy.Behind.class).map(one -> new MissingCopy(records.party(one.node().name()), one.change(), one.atNanos(), one.logged())))
+                .toList();
+    }
+
+    String text() {
+        return (logged ? "has not executed " : "lacks ") + Captions.name(change);
+    }
+
+    /** Whether the node lacked it at another moment, too: it had no value in between. */
+    boolean holdsAt(FilmRecords records, String key, long nanos) {
+        return records.hasValues(key)
+                ? records.held(party, key, Math.min(nanos, atNanos), Math.max(nanos, atNanos)).isEmpty()
+                : nanos <= atNanos && atNanos - nanos <= Moment.LONG_NANOS;
+    }
+
+    /** {@code 7 comes 16 ms later}, if the node ever has that version. */
+    String note(FilmRecords records, String key) {
+        String name = Captions.name(change);
+        return records.held(party, key, atNanos, Long.MAX_VALUE).stream()
+                .filter(held -> held.version().equals(change.version()))
+                .findFirst()
+                .map(held -> (logged ? "executes " + name + " only " : name + " comes ") + FaultLabels.span(held.fromNanos() - atNanos) + " later")
+                .orElse(text());
+    }
+}

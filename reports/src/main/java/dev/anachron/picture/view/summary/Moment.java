@@ -1,0 +1,55 @@
+package dev.anachron.picture.view.summary;
+
+import java.util.List;
+import dev.anachron.base.SimTime;
+import java.util.stream.Stream;
+
+/**
+ * A stretch that one panel must show as a whole.
+ *
+ * @param place the end of the caption, such as {@code " at n1"}; often empty
+ * @param cry the error in it; empty for none
+ * @param who the clients of its transactions, which share a caption
+ */
+record Moment(long from, long to, Weight weight, String caption, String place, String cry, List<String> who) {
+    /** The beginning and the end of a longer stretch get separate panels. */
+    static final long LONG_NANOS = 40 * SimTime.MILLI;
+
+    /** If there are too many moments, the least important ones are omitted. */
+    enum Weight {
+        /** The strip or the label of an arrow also shows it. */
+        EXTRA,
+        MESSAGE,
+        STEP,
+        DECISION,
+        PROOF
+    }
+
+    Moment(long from, long to, Weight weight, String caption, String cry) {
+        this(from, to, weight, caption, "", cry, List.of());
+    }
+
+    /** The picture itself shows the values of a transaction. */
+    String title() {
+        return who.isEmpty() ? caption : who.size() == 1 ? who.get(0) + "’s transaction" : String.join(" and ", who);
+    }
+
+    String endOfTitle() {
+        return who.size() > 1 ? " at the same time" : place;
+    }
+
+    /** Both in one panel, with the caption of the error, or else of the more important one. */
+    Moment with(Moment other) {
+        Moment heavier = weight.compareTo(other.weight) >= 0 ? this : other;
+        Moment told = cry.isEmpty() == other.cry.isEmpty() ? heavier : cry.isEmpty() ? other : this;
+        boolean both = !who.isEmpty() && !other.who.isEmpty();
+        return new Moment(
+                Math.min(from, other.from),
+                Math.max(to, other.to),
+                heavier.weight,
+                both ? caption + "; " + other.caption : told.caption,
+                told.place,
+                told.cry,
+                both ? Stream.concat(who.stream(), other.who.stream()).toList() : told.who);
+    }
+}

@@ -1,0 +1,126 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.trace.Disturbance;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.function.Predicate;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import java.util.stream.Stream;
+import dev.anachron.picture.view.chart.TitleWords;
+
+import dev.anachron.explain.Step;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Path;
+import dev.anachron.spi.Fact;
+
+/** Finds the messages that the claims of a story name, and says what happened to each. */
+record NamedMessages(KeyEvents keyEvents) {
+    /**
+     * A message of the story.
+     *
+     * @param name such as {@code copy of 92}
+     * @param fate such as {@code takes 400 ms}; empty if nothing happened to it
+     */
+    record Named(DrawnMessage message, String name, String fate) {
+        String label() {
+            return TitleWords.joined(name, " ", fate);
+        }
+    }
+
+    Stream<Named> of(Claim claim) {
+        if (claim instanceof Path.Messages some) {
+            return some.to().stream()
+                    .flatMap(receiver -> first(some, receiver).stream())
+                    .map(message -> new Named(message, name(message), fate(message, some.end())));
+        } else if (claim instanceof Step.Disturbed disturbed) {
+            return delivery(disturbed.message())
+                    .map(message -> new Named(message, name(message), fate(message, disturbed.message().disturbance())));
+        } else if (claim instanceof Step.Outdated outdated) {
+            return delivery(outdated.message())
+                    .map(message -> new Named(message, "outdated " + message.type(), takes(message)));
+        } else if (claim instanceof Copy.Merged merged) {
+            return delivery(merged.message())
+                    .map(message -> new Named(message, "copy with " + Captions.brief(merged.item().text()), ""));
+        } else if (claim instanceof Step.Stated stated && stated.noted().fact() instanceof Fact.Voted vote) {
+            return keyEvents.messages().sentBy(stated.noted().cause()).stream()
+                    .filter(message -> message.sent().to().equals(vote.candidate()))
+                    .map(message -> new Named(message, "vote for " + vote.candidate().name(), ""));
+        }
+        return Stream.empty();
+    }
+
+    private Stream<DrawnMessage> delivery(Delivered delivered) {
+        return keyEvents.messages().delivery(delivered.number()).stream();
+    }
+
+    /** One message to each receiver stands for all that a claim counts. */
+    private Optional<DrawnMessage> first(Path.Messages some, NodeId receiver) {
+        boolean lost = List.of(Path.End.LOST, Path.End.RECEIVER_DOWN, Path.End.QUEUE_FULL).contains(some.end());
+        return keyEvents.messages().sentBetween(some.atNanos(), some.untilNanos())
+                .filter(one -> one.sent().to().equals(receiver) && some.by().contains(one.sent().from()))
+                .filter(one -> one.lost() == lost && some.types().contains(one.type()))
+                .findFirst();
+    }
+
+    private String name(DrawnMessage message) {
+        if (message.sent().message() instanceof Request) {
+            return "request";
+        } else if (message.sent().message() instanceof Response) {
+            return "answer";
+        }
+        return keyEvents.claims(Copy.Made.class)
+                .filter(made -> isCopy(message, made))
+                .findFirst()
+                .map(made -> "copy of " + Captions.name(made.change()))
+                .orElse(Captions.brief(message.type()));
+    }
+
+    /** Heartbeats and invalidations also name a version, but come later or lack its value. */
+    private boolean isCopy(DrawnMessage message, Copy.Made made) {
+        Predicate<DrawnMessage> names = one -> DescriptionSearch.saysVersion(one.sent().message(), made.change().version());
+        if (!names.test(message)) {
+            return false;
+        }
+        return made.noted().fact() instanceof Fact.Written written
+                ? DescriptionSearch.holdsItem(message.sent().message(), written.value())
+                : message.sent().from().equals(made.noted().node())
+                        && keyEvents.messages().sentBetween(0, message.sentNanos() - 1)
+                                .filter(one -> one.to() == message.to())
+                                .noneMatch(names);
+    }
+
+    private static String fate(DrawnMessage message, Path.End end) {
+        return switch (end) {
+            case HELD -> "is held" + length(message);
+            case RECEIVER_PAUSED -> "waits" + length(message);
+            case IGNORED -> "is ignored";
+            default -> message.lost() ? "is lost" : takes(message);
+        };
+    }
+
+    private static String fate(DrawnMessage message, @Nullable Disturbance disturbance) {
+        if (disturbance == null) {
+            return fate(message, Path.End.RECEIVER_PAUSED);
+        }
+        return switch (disturbance.effect()) {
+            case HELD -> fate(message, Path.End.HELD);
+            case DUPLICATED -> "is duplicated";
+            case ALTERED -> "is altered";
+            default -> takes(message);
+        };
+    }
+
+    private static String takes(DrawnMessage message) {
+        return message.came() ? "takes " + FaultLabels.span(message.nanos()) : "is still under way";
+    }
+
+    private static String length(DrawnMessage message) {
+        return message.came() ? " for " + FaultLabels.span(message.nanos()) : "";
+    }
+}

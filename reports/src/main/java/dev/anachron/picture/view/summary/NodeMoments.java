@@ -1,0 +1,156 @@
+package dev.anachron.picture.view.summary;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.LinkedHashSet;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.Optional;
+import java.util.Set;
+import dev.anachron.trace.TraceEvent;
+
+import dev.anachron.explain.Step;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Claim;
+import dev.anachron.spi.Fact;
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.picture.view.summary.Moment.Weight;
+import dev.anachron.picture.view.summary.NamedMessages.Named;
+import dev.anachron.picture.view.summary.PictureSubject.Feat;
+
+/** The moments at which nodes act in a story, with the messages and the parties that belong to them. */
+final class NodeMoments {
+    final List<Moment> moments = new ArrayList<>();
+    final List<Named> named = new ArrayList<>();
+
+    /** The messages that made nodes act. */
+    final List<DrawnMessage> causes = new ArrayList<>();
+
+    final Set<Integer> parties = new LinkedHashSet<>();
+    private final FilmRecords records;
+    private final KeyEvents keyEvents;
+
+    NodeMoments(FilmRecords records, KeyEvents keyEvents) {
+        this.records = records;
+        this.keyEvents = keyEvents;
+        if (keyEvents.subject().feats().isEmpty()) {
+            keyEvents.claims(Step.Stated.class).forEach(stated -> addElection(stated.noted()));
+            addLoss();
+        }
+        addFeats();
+        keyEvents.claims().forEach(this::addMessages);
+        keyEvents.claims(Step.Processes.class).forEach(this::addStop);
+    }
+
+    private void addFeats() {
+        long free = 0;
+        for (Feat feat : keyEvents.subject().feats()) {
+            Moment act = act(feat.atNanos(), feat.cause(), feat.caption());
+            moments.add(new Moment(Math.min(feat.atNanos(), Math.max(act.from(), free)), act.to(), Weight.PROOF, act.caption(), feat.wrong()));
+            free = act.to() + 2 * Panels.NEAR;
+        }
+    }
+
+    /** From the messages that made a node act until its new state can be seen. */
+    private Moment act(long atNanos, int cause, String caption) {
+        List<DrawnMessage> round = keyEvents.messages().roundBefore(cause).stream()
+                .filter(one -> atNanos - one.sentNanos() <= Moment.LONG_NANOS)
+                .toList();
+        causes.addAll(round);
+        long from = round.stream().mapToLong(DrawnMessage::sentNanos).min().orElse(atNanos);
+        return new Moment(from, atNanos + (atNanos - from) / 2, Weight.DECISION, caption, "");
+    }
+
+    private void addElection(Noted noted) {
+        if (noted.fact() instanceof Fact.Role role && role.leads() && changesLeader(noted.atNanos())) {
+            String without = keyEvents.claims(Copy.ElectedWithout.class)
+                    .filter(one -> one.node().equals(noted.node()) && one.atNanos() == noted.atNanos())
+                    .findFirst()
+                    .map(one -> "without " + Captions.name(one.change()))
+                    .orElse("leader");
+            moments.add(act(noted.atNanos(), noted.cause(), names(List.of(noted.node())) + " is elected " + without));
+        }
+    }
+
+    /** An election before the first operation matters only while an earlier leader goes on. */
+    private boolean changesLeader(long atNanos) {
+        long firstNanos = keyEvents.calls().get(0).invokedNanos();
+        return records.film().reigns().stream()
+                .anyMatch(reign -> reign.fromNanos() < atNanos && (atNanos > firstNanos || reign.toNanos() > firstNanos));
+    }
+
+    /** The last loss of the change stands for all. */
+    private void addLoss() {
+        Optional<Moment> loss = keyEvents.claims().stream()
+                .filter(claim -> claim instanceof Copy.Gone || claim instanceof Copy.Replaced)
+                .reduce((one, later) -> later)
+                .map(claim -> claim instanceof Copy.Gone gone ? gone(gone) : replaced((Copy.Replaced) claim));
+        DrawnOperation write = keyEvents.wrong().orElse(null);
+        if (write == null || keyEvents.subject().kind() != PictureSubject.Kind.LOST) {
+            loss.ifPresent(moments::add);
+            return;
+        }
+        String cry = keyEvents.subject().kind().cry();
+        long endNanos = records.film().endNanos();
+        moments.add(loss.map(one -> new Moment(one.from(), one.to(), Weight.PROOF, one.caption() + ":", cry))
+                .orElse(new Moment(endNanos, endNanos, Weight.PROOF, new Captions(records, keyEvents).lost(write), cry)));
+    }
+
+    private Moment gone(Copy.Gone gone) {
+        String node = names(gone.nodes().subList(0, 1));
+        String does = gone.event() instanceof Noted ? " drops " : gone.down() ? "’s disk lacks " : " restarts without ";
+        return act(gone.atNanos(), gone.event().cause(), node + does + Captions.name(gone.change()));
+    }
+
+    private Moment replaced(Copy.Replaced replaced) {
+        String caption = names(replaced.nodes().subList(0, 1)) + " overwrites " + replaced.held().client().name() + "’s "
+                + Captions.brief(replaced.held().value().text()) + " with " + replaced.by().client().name() + "’s "
+                + Captions.brief(replaced.by().value().text());
+        return act(replaced.atNanos(), TraceEvent.NO_INPUT, caption);
+    }
+
+    private void addMessages(Claim claim) {
+        List<Named> all = new NamedMessages(keyEvents).of(claim)
+                .filter(one -> named.stream().noneMatch(other -> other.message().equals(one.message())))
+                .toList();
+        if (all.isEmpty()) {
+            return;
+        }
+        named.addAll(all);
+        Named first = all.get(0);
+        DrawnMessage message = first.message();
+        String from = names(List.of(message.sent().from()));
+        String to = names(List.of(message.sent().to()));
+        if (claim instanceof Copy.Merged merged) {
+            String caption = to + " merges " + from + "’s copy, which still has " + Captions.brief(merged.item().text());
+            moments.add(act(merged.atNanos(), message.input(), caption));
+            return;
+        }
+        boolean slow = message.came() && message.nanos() > Moment.LONG_NANOS;
+        String caption = first.fate().isEmpty() ? from + " sends its " + first.name() : from + "’s " + first.label();
+        moments.add(new Moment(message.sentNanos(), message.sentNanos(), Weight.MESSAGE, caption, ""));
+        if (slow) {
+            String arrival = to + " gets the " + first.name() + " after " + FaultLabels.span(message.nanos());
+            moments.add(new Moment(message.endedNanos(), message.endedNanos(), claim instanceof Step ? Weight.MESSAGE : Weight.EXTRA, arrival, ""));
+        }
+    }
+
+    private void addStop(Step.Processes stop) {
+        boolean one = stop.nodes().size() == 1;
+        String does = switch (stop.change()) {
+            case CRASHED -> one ? " crashes" : " crash";
+            case PAUSED -> one ? " pauses" : " pause";
+            default -> "";
+        };
+        if (!does.isEmpty()) {
+            moments.add(new Moment(stop.atNanos(), stop.atNanos(), Weight.EXTRA, names(stop.nodes()) + does, ""));
+        }
+    }
+
+    /** A party that a caption names needs a lane. */
+    private String names(List<NodeId> nodes) {
+        nodes.forEach(node -> parties.add(records.party(node.name())));
+        return nodes.size() > 2 ? nodes.size() + " processes" : nodes.stream().map(NodeId::name).collect(Collectors.joining(" and "));
+    }
+}
