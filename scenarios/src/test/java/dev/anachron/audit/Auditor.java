@@ -1,5 +1,15 @@
 package dev.anachron.audit;
 
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.check.measure.Waits;
+
+import java.util.stream.Stream;
+
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.GeneralsClaim;
+import dev.anachron.explain.NodeClaim;
+
 import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.TransactionClaim;
@@ -35,14 +45,42 @@ final class Auditor {
         this.trace = part.trace();
     }
 
+    /** For one claim in the story of a finding. Most claims are about one shard. */
+    static Auditor of(Claim claim, Finding finding, Dossier run) {
+        if (claim instanceof Conclusion.Stalest
+                || claim instanceof Conclusion.Furthest
+                || claim instanceof Conclusion.Cause
+                || claim instanceof Conclusion.LostDuring
+                || claim instanceof Step.ForeignMarker
+                || claim instanceof NodeClaim.Traffic
+                || IsolationChecker.judges(run.history())) {
+            return new Auditor(run);
+        } else if (Waits.isAbout(finding.checker())) {
+            return new Auditor(Waits.worstPart(finding.checker(), run));
+        }
+        // The verdict on a number does not say from which shard its example is.
+        boolean anyShard = run.parts().size() > 1 && finding.verdict().evidence().stream().allMatch(one -> one.operation() < 0 && one.parties().isEmpty());
+        return run.parts().stream()
+                .map(Auditor::new)
+                .filter(part -> anyShard && part.isTrue(claim))
+                .findFirst()
+                .orElse(new Auditor(run.part(finding.verdict())));
+    }
+
     /** Whether it was so. Other runs decide about a {@link Conclusion.Cause}: see {@link CauseAuditor}. */
     boolean isTrue(Claim claim) {
         if (claim instanceof Claim.OfOperation one
-                && !(claim instanceof Step.ForeignMarker)
+                
                 && !isInHistory(one.operation())) {
             return false;
         } else if (claim instanceof Step step) {
-            return happened(step);
+            return new StepAuditor(this).isTrue(step);
+        } else if (claim instanceof CoordinationClaim one) {
+            return new CoordinationAuditor(this).isTrue(one);
+        } else if (claim instanceof GeneralsClaim one) {
+            return new GeneralsAuditor(this).isTrue(one);
+        } else if (claim instanceof NodeClaim one) {
+            return new NodeAuditor(this).isTrue(one);
         } else if (claim instanceof Copy copy) {
             return new CopyAuditor(this).isTrue(copy);
         } else if (claim instanceof ConsensusClaim one) {
@@ -59,6 +97,16 @@ final class Auditor {
 
     boolean isInTrace(@Nullable TraceEvent event) {
         return event == null || Ledger.events(trace).anyMatch(one -> Ledger.has(one, event));
+    }
+
+    /** Whether an event is in the trace, at the moment of a claim. */
+    boolean happened(TraceEvent event, Claim claim) {
+        return event.atNanos() == claim.atNanos() && isInTrace(event);
+    }
+
+    /** The events of one kind before another event. */
+    <E extends TraceEvent> Stream<E> before(TraceEvent end, Class<E> kind) {
+        return trace.events().stream().takeWhile(one -> !one.equals(end)).filter(kind::isInstance).map(kind::cast);
     }
 
     boolean isInHistory(Operation operation) {
@@ -78,117 +126,7 @@ final class Auditor {
                                         : fact instanceof Fact.Apply apply ? apply.entry() : null));
     }
 
-    private boolean happened(Step step) {
-        if (step instanceof Step.Fault fault) {
-            return isInTrace(fault.event()) && fault.atNanos() == fault.event().atNanos();
-        } else if (step instanceof Step.Processes all) {
-            return all.nodes().stream()
-                    .allMatch(node -> trace.of(ProcessChanged.class)
-                            .anyMatch(one -> one.node().equals(node)
-                                    && one.atNanos() == all.atNanos()
-                                    && one.change() == all.change()));
-        } else if (step instanceof Step.Clock clock) {
-            return isInTrace(clock.clock());
-        } else if (step instanceof Step.Stated stated) {
-            return isInTrace(stated.noted())
-                    && stated.atNanos() == stated.noted().atNanos();
-        } else if (step instanceof Step.Unaware unaware) {
-            Fact.Role own =
-                    Ledger.after(trace, unaware.atNanos()).of(unaware.own().node()).role;
-            return isInTrace(unaware.later())
-                    && unaware.later().atNanos() <= unaware.atNanos()
-                    && own != null
-                    && own.equals(unaware.own().fact())
-                    && own.leads()
-                    && unaware.later().fact() instanceof Fact.Role later
-                    && later.leads()
-                    && own.epoch() < later.epoch();
-        } else if (step instanceof Step.Disturbed disturbed) {
-            return wasDisturbed(disturbed.message(), disturbed.sentNanos());
-        } else if (step instanceof Step.Outdated old) {
-            return isInTrace(old.message())
-                    && old.epoch() < old.own().epoch()
-                    && old.own()
-                            .equals(Ledger.before(trace, old.message())
-                                    .of(old.message().to())
-                                    .role)
-                    && DescriptionSearch.saysNumber(
-                            old.message().message(), old.own().era(), old.epoch());
-        } else if (step instanceof Step.Taken taken) {
-            return isInTrace(taken.noted());
-        } else if (step instanceof Step.Holder holder) {
-            return isInTrace(holder.noted());
-        } else if (step instanceof Step.Informed informed) {
-            Delivered answer =
-                    Ledger.before(trace, informed.noted()).of(informed.noted().node()).heard;
-            return answer != null && answer.from().equals(informed.server());
-        } else if (step instanceof Step.Woken woken) {
-            return woken.waking().clients().stream()
-                    .allMatch(client -> trace.of(Delivered.class)
-                            .anyMatch(one ->
-                                    one.to().equals(client) && one.atNanos() >= woken.atNanos()));
-        }
-        return happened(step, ((Claim.OfOperation) step).operation());
-    }
 
-    private boolean happened(Step step, Operation operation) {
-        if (step instanceof Step.Acknowledged told) {
-            return operation.ok()
-                    && !operation.isRead()
-                    && told.atNanos() == operation.returnedNanos();
-        } else if (step instanceof Step.Completed done) {
-            return operation.ok()
-                    && done.server().equals(operation.servedBy())
-                    && done.atNanos() == operation.returnedNanos();
-        } else if (step instanceof Step.Seen seen) {
-            return operation.ok()
-                    && operation.isRead()
-                    && seen.sources().stream().allMatch(one -> gave(one, operation));
-        } else if (step instanceof Step.Asked asked) {
-            return asked.server() == null
-                    || trace.of(Sent.class)
-                            .anyMatch(sent -> sent.atNanos() == asked.atNanos()
-                                    && sent.from().equals(operation.client())
-                                    && sent.to().equals(asked.server()));
-        } else if (step instanceof Step.Answered answered) {
-            return answered.server().equals(operation.servedBy())
-                    && answered.atNanos() >= operation.invokedNanos()
-                    && answered.atNanos() <= operation.returnedNanos()
-                    && (answered.entry().epoch() == 0
-                            || existed(answered.entry(), answered.atNanos()));
-        } else if (step instanceof Step.ForeignMarker marker) {
-            return !marker.shards()
-                    .of(operation.command().key())
-                    .equals(marker.shards().of(marker.source().command().key()));
-        } else if (step instanceof Step.Belated belated) {
-            return belated.newer().version().precedes(operation.version())
-                    && operation.invokedNanos() < belated.newer().invokedNanos();
-        } else if (step instanceof Step.SentUnderLock sent) {
-            Noted lost = sent.lost();
-            return isInTrace(lost) && (lost == null || lost.atNanos() <= sent.atNanos());
-        } else if (step instanceof Step.TakenLate late) {
-            return isInTrace(late.noted()) && isInTrace(late.newer());
-        }
-        Noted progress = ((Step.Progress) step).noted();
-        return isInTrace(progress)
-                && ((Fact.Progress) progress.fact()).client().equals(operation.client());
-    }
 
-    private boolean wasDisturbed(Delivered message, long sentNanos) {
-        return isInTrace(message)
-                && trace.of(Sent.class)
-                        .anyMatch(sent -> sent.id() == message.id() && sent.atNanos() == sentNanos)
-                && (message.disturbance() != null || message.arrivedNanos() < message.atNanos());
-    }
 
-    /** Whether the node that answered a read had heard its version from that replica. */
-    private boolean gave(NodeId replica, Operation read) {
-        return trace.of(Noted.class)
-                .filter(noted -> noted.node().equals(read.servedBy())
-                        && noted.atNanos() >= read.invokedNanos()
-                        && noted.atNanos() <= read.returnedNanos())
-                .anyMatch(noted -> noted.fact() instanceof Fact.Served served
-                        && served.client().equals(read.client())
-                        && served.heard().contains(new Fact.Served.Heard(replica, read.version())));
-    }
 }

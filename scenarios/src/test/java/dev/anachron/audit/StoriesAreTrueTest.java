@@ -216,21 +216,11 @@ class StoriesAreTrueTest {
 
     private void audit(String name, Judged judged, Finding finding) {
         Dossier run = judged.dossier();
-        Auditor auditor = new Auditor(
-                Waits.isAbout(finding.checker())
-                        ? Waits.worstPart(finding.checker(), run)
-                        : IsolationChecker.judges(run.history())
-                                ? run
-                                : run.part(finding.verdict()));
         Narrator narrator = new Narrator(run);
         for (Claim claim : judged.claims(finding)) {
             kinds.merge(claim.getClass().getSimpleName(), 1, Integer::sum);
             String sentence = narrator.sentence(claim).text();
-            boolean beside = claim instanceof Conclusion.Stalest
-                    || claim instanceof Conclusion.Furthest
-                    || claim instanceof Conclusion.Cause
-                    || claim instanceof Conclusion.LostDuring;
-            if (!(beside ? new Auditor(run) : auditor).isTrue(claim)
+            if (!Auditor.of(claim, finding, run).isTrue(claim)
                     || (claim instanceof Conclusion.Cause cause
                             && !new CauseAuditor(judged, finding).isTrue(cause))) {
                 wrong.add(name + ": " + SimTime.moment(claim.atNanos()) + " " + sentence);

@@ -32,7 +32,8 @@ final class AbandonedNodes {
                         && one.invokedNanos() <= middleNanos && one.returnedNanos() >= toNanos)
                 .findFirst()
                 .map(one -> one.command().key())
-                .flatMap(lock -> abandoned(lock, queue(lock, middleNanos, toNanos, run.trace()), toNanos, run));
+                .flatMap(lock -> abandoned(lock, queue(lock, middleNanos, toNanos, run.trace()), toNanos, run)
+                        .or(() -> timedOut(lock, middleNanos, toNanos, run.trace()).filter(owner -> !owner.client().equals(client))));
     }
 
     /** The creations of the nodes that were there from one moment to another, in their order. */
@@ -56,7 +57,7 @@ final class AbandonedNodes {
             return Optional.empty();
         }
         Fact.Apply head = (Fact.Apply) queue.get(0).fact();
-        ZnodeRequest creation = (ZnodeRequest) Objects.requireNonNull(head.command());
+        ZnodeRequest creation = creation(queue.get(0));
         Command release = new Command.Release(lock, head.entry().position());
         boolean stillListed = run.trace().of(Noted.class).noneMatch(noted -> noted.atNanos() <= untilNanos
                 && noted.fact() instanceof Fact.Apply apply && apply.command() instanceof ZnodeRequest asked
@@ -68,9 +69,28 @@ final class AbandonedNodes {
                 .<Claim>map(one -> new CoordinationClaim.NotDeleted(one.returnedNanos(), one, untilNanos))
                 .or(() -> queue.stream()
                         .skip(1)
-                        .filter(noted -> creation.equals(((Fact.Apply) noted.fact()).command()))
+                        .filter(noted -> creation.equals(creation(noted)))
                         .findFirst()
                         .map(noted -> new CoordinationClaim.SecondNode(noted.atNanos(), Znodes.client(creation.session()), lock)))
                 .filter(claim -> stillListed); // only a leader notes that a node is gone
+    }
+
+
+    /** The owner of the first node, if its session ended in the second half of a wait by a time-out that explains half of it. */
+    private static Optional<CoordinationClaim.SilentOwner> timedOut(String lock, long middleNanos, long toNanos, Trace trace) {
+        Optional<Noted> head = queue(lock, middleNanos, middleNanos, trace).stream().findFirst();
+        for (Noted noted : trace.events().noted(Fact.SessionEnds.class)) {
+            Fact.SessionEnds end = (Fact.SessionEnds) noted.fact();
+            if (head.isPresent() && creation(head.get()).session().equals(end.session())
+                    && noted.atNanos() >= middleNanos && noted.atNanos() <= toNanos && end.timeoutNanos() >= toNanos - middleNanos
+                    && queue(lock, middleNanos, noted.atNanos() - 1, trace).contains(head.get())) {
+                return Optional.of(new CoordinationClaim.SilentOwner(noted.atNanos(), Znodes.client(end.session()), lock, end.timeoutNanos()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static ZnodeRequest creation(Noted applied) {
+        return (ZnodeRequest) Objects.requireNonNull(((Fact.Apply) applied.fact()).command());
     }
 }

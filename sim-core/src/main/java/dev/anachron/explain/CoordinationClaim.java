@@ -31,6 +31,9 @@ public sealed interface CoordinationClaim extends Claim {
     /** A client regarded its release as done, but its node was still there at a later moment. */
     record NotDeleted(long atNanos, Operation operation, long untilNanos) implements CoordinationClaim, OfOperation {}
 
+    /** The node of a silent client stayed first in the queue for a lock until its session timed out. */
+    record SilentOwner(long atNanos, NodeId client, String parent, long timeoutNanos) implements CoordinationClaim {}
+
     /** A client read a value from the service, with or without a watch. */
     record Fetched(long atNanos, Noted answer, boolean watch) implements CoordinationClaim {}
 

@@ -29,6 +29,8 @@ record CoordinationSentences(Notation say) {
             return secondNode(second) + ".";
         } else if (claim instanceof CoordinationClaim.NotDeleted left) {
             return notDeleted(left) + ". The node was still there at " + SimTime.moment(left.untilNanos()) + ".";
+        } else if (claim instanceof CoordinationClaim.SilentOwner silent) {
+            return silentOwner(silent) + ".";
         } else if (claim instanceof CoordinationClaim.Fetched fetched) {
             Fact.Informed answer = (Fact.Informed) fetched.answer().fact();
             return say.name(fetched.answer().node()) + " got " + answer.path() + " = " + Value.brief(Objects.requireNonNull(answer.seen()))
@@ -76,5 +78,9 @@ record CoordinationSentences(Notation say) {
     String herd(CoordinationClaim.Herd herd) {
         return "one change woke " + Counts.of(herd.most(), "client")
                 + (herd.total() == herd.most() ? "" : ", and there were " + herd.total() + " wake-ups in all");
+    }
+
+    String silentOwner(CoordinationClaim.SilentOwner silent) {
+        return say.name(silent.client()) + " stayed first in the queue /" + silent.parent() + " until its session time-out of " + SimTime.length(silent.timeoutNanos()) + " had passed";
     }
 }

@@ -6,17 +6,19 @@ import java.util.Optional;
 /** Sums up a story about reads of a value that had been deleted. */
 record EmptyReadSummary(Notation say) implements Summary {
     @Override
-    public Optional<String> outcome(List<Claim> story) {
-        return Summary.first(story, Conclusion.Empty.class)
+    public Optional<String> outcome(List<Claim> claims) {
+        Claims story = new Claims(claims);
+        return story.first(Conclusion.Empty.class)
                 .map(empty -> say.name(empty.operation().client()) + " found no value of " + empty.operation().command().key());
     }
 
     @Override
-    public Optional<String> cause(List<Claim> story) {
-        String late = Summary.first(story, Step.Belated.class)
+    public Optional<String> cause(List<Claim> claims) {
+        Claims story = new Claims(claims);
+        String late = story.first(Step.Belated.class)
                 .map(belated -> " after " + say.own(belated.operation()) + " came late and replaced a newer write")
                 .orElse("");
-        return Summary.first(story, Conclusion.Empty.class)
+        return story.first(Conclusion.Empty.class)
                 .map(empty -> new FaultSummary(say).before(say.name(empty.deletion().client()) + " deleted it" + late, story));
     }
 }

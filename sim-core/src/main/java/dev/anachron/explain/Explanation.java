@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.check.lock.MutualExclusion;
+
 import dev.anachron.spi.Fact;
 
 import dev.anachron.base.Shards;
@@ -203,17 +205,8 @@ public final class Explanation {
 
 
 
-    public static Optional<Claim> largest(Verdict verdict, Dossier run) {
-        return LargestBreach.of(verdict, run);
-    }
 
-    public static Optional<Path> firstDifference(Trace run, Trace other) {
-        return Safeguards.firstDifference(run, other);
-    }
 
-    public static Optional<Path.Refused> commonestRefusal(Trace trace) {
-        return Safeguards.commonestRefusal(trace);
-    }
 
     private static List<Claim> ofHoldsOrOrders(List<Noted> facts, StoryBuilder story) {
         return facts.size() == 2 && facts.get(0).fact() instanceof Fact.Lease
@@ -225,6 +218,8 @@ public final class Explanation {
         Operation last = blamed.get(blamed.size() - 1);
         if (last.ok() && last.isRead() && last.servedBy() == null && Wakings.possible(story.part)) {
             return WatchStory.ofCopy(last, story);
+        } else if (blamed.stream().allMatch(one -> one.command().locks() && one.ok())) {
+            return LimitStories.ofPromises(story, new MutualExclusion());
         }
         return blamed.stream()
                 .filter(FencedWrites::is)

@@ -18,17 +18,18 @@ record FaultSummary(Notation say) implements Summary {
     }
 
     @Override
-    public Optional<String> cause(List<Claim> story) {
+    public Optional<String> cause(List<Claim> claims) {
+        Claims story = new Claims(claims);
         return Optional.of(faults(story)).filter(faults -> !faults.isEmpty()).map(Enumerations::all);
     }
 
     /** The faults, and then a clause about what they led to. */
-    String before(String mechanism, List<Claim> story) {
-        return cause(story).map(faults -> faults + ", and " + mechanism).orElse(mechanism);
+    String before(String mechanism, Claims story) {
+        return cause(story.list()).map(faults -> faults + ", and " + mechanism).orElse(mechanism);
     }
 
-    private List<String> faults(List<Claim> story) {
-        List<String> all = Summary.all(story, Conclusion.Cause.class)
+    private List<String> faults(Claims story) {
+        List<String> all = story.all(Conclusion.Cause.class)
                 .flatMap(cause -> cause.ways().stream().limit(1))
                 .flatMap(way -> Stream.concat(
                         way.clocks().stream().map(node -> "the clock of " + say.name(node) + " was wrong"),

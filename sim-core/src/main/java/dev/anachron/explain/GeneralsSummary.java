@@ -11,16 +11,18 @@ import dev.anachron.base.OralMessage;
 /** Sums up a story about generals who decided wrongly. */
 record GeneralsSummary(Notation say) implements Summary {
     @Override
-    public Optional<String> outcome(List<Claim> story) {
-        return Summary.first(story, GeneralsClaim.class)
-                .flatMap(any -> Summary.first(story, Conclusion.Broken.class))
+    public Optional<String> outcome(List<Claim> claims) {
+        Claims story = new Claims(claims);
+        return story.first(GeneralsClaim.class)
+                .flatMap(any -> story.first(Conclusion.Broken.class))
                 .map(broken -> broken.facts().stream().map(new GeneralsSentences(say)::decision).collect(Collectors.joining(", but ")));
     }
 
     @Override
-    public Optional<String> cause(List<Claim> story) {
-        List<GeneralsClaim.Decided> decisions = Summary.all(story, GeneralsClaim.Decided.class).toList();
-        List<NodeId> traitors = Summary.all(story, GeneralsClaim.Passed.class)
+    public Optional<String> cause(List<Claim> claims) {
+        Claims story = new Claims(claims);
+        List<GeneralsClaim.Decided> decisions = story.all(GeneralsClaim.Decided.class).toList();
+        List<NodeId> traitors = story.all(GeneralsClaim.Passed.class)
                 .filter(one -> !one.isLoyal())
                 .map(GeneralsClaim.Passed::general)
                 .sorted()
@@ -29,7 +31,7 @@ record GeneralsSummary(Notation say) implements Summary {
             String treason = traitors.isEmpty()
                     ? ""
                     : traitors.size() + " of the " + (voices(first) + 1) + " generals (" + say.names(traitors) + ") altered or withheld orders, and ";
-            return new FaultSummary(say).before(treason + mistake(decisions), story);
+            return new FaultSummary(say).before(treason + (first.deeper() && 3 * traitors.size() > voices(first) ? "oral messages work only if fewer than a third do so" : mistake(decisions)), story);
         });
     }
 
@@ -40,7 +42,7 @@ record GeneralsSummary(Notation say) implements Summary {
             if (one.late() > 0) {
                 return new GeneralsSentences(say).late(one);
             } else if (one.deeper()) {
-                return "passing the reports on again did not make up for it";
+                return "the rounds of reports did not make up for the wrong or missing ones";
             } else if (majority(one).filter(plan -> !plan.equals(own)).isPresent()) {
                 return name + " decided against the majority of its reports";
             }

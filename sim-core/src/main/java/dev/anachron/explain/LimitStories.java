@@ -82,7 +82,8 @@ final class LimitStories {
         return example.map(one -> Explanation.ofEvidence(measure, Verdict.invalid("", List.of(Evidence.of(one))), story.part, story.causes)).orElse(List.of());
     }
 
-    private static List<Claim> ofPromises(StoryBuilder story, Checker... checkers) {
+    /** The story of the first of these promises that is broken. */
+    static List<Claim> ofPromises(StoryBuilder story, Checker... checkers) {
         for (Checker checker : checkers) {
             Verdict verdict = checker.judge(story.part);
             if (verdict.status() == Status.INVALID) {

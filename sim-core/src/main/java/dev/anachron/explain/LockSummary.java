@@ -14,13 +14,14 @@ import java.util.stream.Stream;
 /** Sums up a story about a lock with leases, and the storage that it protects. */
 record LockSummary(Notation say) implements Summary {
     @Override
-    public Optional<String> outcome(List<Claim> story) {
+    public Optional<String> outcome(List<Claim> claims) {
+        Claims story = new Claims(claims);
         CoordinationSentences words = new CoordinationSentences(say);
-        return Summary.first(story, Conclusion.SharedLock.class)
+        return story.first(Conclusion.SharedLock.class)
                 .map(this::shared)
-                .or(() -> Summary.first(story, CoordinationClaim.Forgotten.class)
+                .or(() -> story.first(CoordinationClaim.Forgotten.class)
                         .map(two -> words.holder(two.given()) + " and " + words.holder(two.again()) + " had the lock at the same time"))
-                .or(() -> Summary.first(story, Step.SentUnderLock.class)
+                .or(() -> story.first(Step.SentUnderLock.class)
                         .map(sent -> say.name(sent.operation().client()) + "'s write was refused"));
     }
 
@@ -33,23 +34,24 @@ record LockSummary(Notation say) implements Summary {
     }
 
     @Override
-    public Optional<String> cause(List<Claim> story) {
-        return Summary.first(story, CoordinationClaim.Forgotten.class)
+    public Optional<String> cause(List<Claim> claims) {
+        Claims story = new Claims(claims);
+        return story.first(CoordinationClaim.Forgotten.class)
                 .map(two -> "the restarted lock service had forgotten that " + new CoordinationSentences(say).holder(two.given()) + " held the lock")
-                .or(() -> Summary.first(story, Step.SentUnderLock.class)
+                .or(() -> story.first(Step.SentUnderLock.class)
                         .map(sent -> Stream.concat(loss(sent, story).stream(), storage(story).stream()).collect(Collectors.joining("; "))))
                 .map(mechanism -> new FaultSummary(say).before(mechanism, story));
     }
 
     /** How the writer lost its lock. */
-    private Optional<String> loss(Step.SentUnderLock sent, List<Claim> story) {
+    private Optional<String> loss(Step.SentUnderLock sent, Claims story) {
         String client = say.name(sent.operation().client());
-        List<Noted> own = Summary.all(story, Step.Stated.class)
+        List<Noted> own = story.all(Step.Stated.class)
                 .map(Step.Stated::noted)
                 .filter(noted -> noted.fact() instanceof Fact.Lease lease && lease.token() == ((Command.Write) sent.operation().command()).token())
                 .toList();
         if (own.size() < 2) {
-            return Summary.first(story, CoordinationClaim.WrongRelease.class)
+            return story.first(CoordinationClaim.WrongRelease.class)
                     .map(wrong -> say.name(wrong.client()) + "'s release with another token freed " + client + "'s lock");
         }
         String how = ((Fact.Lease) own.get(1).fact()).change() == Fact.Lease.Change.EXPIRED
@@ -58,11 +60,11 @@ record LockSummary(Notation say) implements Summary {
         return Optional.of(client + how + (sent.lost() == null ? " before its write arrived" : " before it wrote"));
     }
 
-    private Optional<String> storage(List<Claim> story) {
-        return Summary.first(story, Step.TakenLate.class)
+    private Optional<String> storage(Claims story) {
+        return story.first(Step.TakenLate.class)
                 .map(late -> say.name(late.noted().node()) + (late.newer() == null
-                        ? " had taken no newer token yet"
+                        ? " accepted the write, having taken no newer token yet"
                         : " accepted the old token after a newer one"))
-                .or(() -> Summary.first(story, NodeClaim.Refusal.class).map(new NodeSentences(say)::refusal));
+                .or(() -> story.first(NodeClaim.Refusal.class).map(refusal -> say.name(refusal.reason().node()) + " said that " + refusal.reason().why()));
     }
 }

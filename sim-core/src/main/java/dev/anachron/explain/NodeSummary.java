@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Counts;
+
 import dev.anachron.base.Digits;
 import java.util.List;
 import java.util.Objects;
@@ -10,14 +12,16 @@ import dev.anachron.trace.Storm;
 /** Sums up a story about logical clocks, a storm, an exception, a workload's promise or a node that stays behind. */
 record NodeSummary(Notation say) implements Summary {
     @Override
-    public Optional<String> outcome(List<Claim> story) {
+    public Optional<String> outcome(List<Claim> claims) {
+        Claims story = new Claims(claims);
         NodeSentences words = new NodeSentences(say);
-        return Summary.first(story, NodeClaim.Misordered.class)
+        return story.first(NodeClaim.Misordered.class)
                 .map(words::misordered)
-                .or(() -> Summary.first(story, Conclusion.Stormed.class).map(stormed -> storm(stormed.storm())))
-                .or(() -> Summary.first(story, NodeClaim.Threw.class).map(threw -> say.name(threw.exception().node()) + " crashed at " + SimTime.moment(threw.atNanos())))
-                .or(() -> Summary.first(story, NodeClaim.SameId.class).map(words::sameId))
-                .or(() -> Summary.first(story, NodeClaim.Lagging.class).map(words::lagging));
+                .or(() -> story.first(Conclusion.Stormed.class).map(stormed -> storm(stormed.storm())))
+                .or(() -> story.first(NodeClaim.Threw.class).map(threw -> say.name(threw.exception().node()) + " crashed at " + SimTime.moment(threw.atNanos())))
+                .or(() -> story.first(NodeClaim.SameId.class).map(words::sameId))
+                .or(() -> story.first(NodeClaim.Lagging.class).map(words::lagging))
+                .or(() -> story.first(NodeClaim.Traffic.class).map(traffic -> "the run took " + Counts.grouped(traffic.total(), "message")));
     }
 
     private String storm(Storm storm) {
@@ -27,18 +31,20 @@ record NodeSummary(Notation say) implements Summary {
     }
 
     @Override
-    public Optional<String> cause(List<Claim> story) {
+    public Optional<String> cause(List<Claim> claims) {
+        Claims story = new Claims(claims);
         NodeSentences words = new NodeSentences(say);
-        return Summary.first(story, NodeClaim.Misordered.class)
+        return story.first(NodeClaim.Misordered.class)
                 .map(words::why)
-                .or(() -> Summary.first(story, NodeClaim.Loop.class).map(words::loop))
-                .or(() -> Summary.first(story, NodeClaim.Threw.class).map(NodeClaim.Threw::exception)
+                .or(() -> story.first(NodeClaim.Loop.class).map(words::loop))
+                .or(() -> story.first(NodeClaim.Threw.class).map(NodeClaim.Threw::exception)
                         .map(thrown -> say.name(thrown.node()) + "'s code threw " + thrown.place() + " while " + thrown.doing()))
-                .or(() -> Summary.first(story, NodeClaim.Unreached.class).map(words::unreached))
-                .or(() -> Summary.first(story, NodeClaim.SameId.class).map(same -> words.server(same.operation()) + " chose an id that "
+                .or(() -> story.first(NodeClaim.Unreached.class).map(words::unreached))
+                .or(() -> story.first(NodeClaim.SameId.class).map(same -> words.server(same.operation()) + " chose an id that "
                         + (Objects.equals(same.operation().servedBy(), same.earlier().servedBy()) ? "it had already given" : words.server(same.earlier()) + " chose, too")))
-                .or(() -> Summary.first(story, NodeClaim.Refusal.class).map(words::refusal))
-                .or(() -> Summary.first(story, NodeClaim.Traffic.class).map(words::traffic))
+                .or(() -> story.first(NodeClaim.Refusal.class).map(words::refusal))
+                .or(() -> story.first(NodeClaim.Lagging.class).flatMap(lagging -> story.first(Path.Messages.class)).map(lost -> new PathSentences(say).clauses(List.of(lost))))
+                .or(() -> story.first(NodeClaim.Traffic.class).map(words::traffic))
                 .map(mechanism -> new FaultSummary(say).before(mechanism, story));
     }
 }

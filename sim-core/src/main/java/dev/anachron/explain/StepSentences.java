@@ -100,9 +100,9 @@ record StepSentences(Notation say) {
         } else if (step instanceof Step.TakenLate late) {
             Noted newer = late.newer();
             return say.name(late.noted().node())
-                    + (newer == null
-                            ? " took it: it had not taken a write with a newer token yet."
-                            : " took it, although it had already taken "
+                    + " took " + client + "'s write"
+                    + (newer == null ? ": it had not taken a write with a newer token yet."
+                            : ", although it had already taken "
                                     + Notation.content((Fact.Apply) newer.fact()) + ".");
         } else if (step instanceof Step.Completed done) {
             return done.number() > 0

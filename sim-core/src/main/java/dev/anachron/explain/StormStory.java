@@ -40,7 +40,7 @@ final class StormStory {
         List<TraceEvent> typical = trace.events().stream()
                 .filter(event -> event.atNanos() >= storm.fromNanos())
                 .filter(event -> storm.kind() == Storm.Kind.TIMERS
-                        ? event instanceof TimerFired fired && fired.node().equals(storm.node()) && type(fired).equalsIgnoreCase(storm.type())
+                        ? event instanceof TimerFired fired && fired.node().equals(storm.node()) && List.of(type(fired), fired.timer().getClass().getSimpleName()).contains(storm.type())
                         : event instanceof Sent sent && sent.message().type().equals(storm.type()))
                 .limit(SETTLED)
                 .toList();

@@ -13,13 +13,5 @@ interface Summary {
     /** What follows "because": {@code n1 was cut off, and still answered as leader after n2 was elected}. */
     Optional<String> cause(List<Claim> story);
 
-    /** The claims of one kind. */
-    static <C extends Claim> Stream<C> all(List<Claim> story, Class<C> kind) {
-        return story.stream().filter(kind::isInstance).map(kind::cast);
-    }
 
-    /** The first claim of one kind. */
-    static <C extends Claim> Optional<C> first(List<Claim> story, Class<C> kind) {
-        return all(story, kind).findFirst();
-    }
 }

@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -23,6 +26,17 @@ final class WatchStory {
 
     /** Empty unless the read used a copy of a watched value, and missed an acknowledged write. */
     static List<Claim> ofCopy(Operation read, StoryBuilder story) {
+        // Every copy is old for a moment, so a mistake that keeps it old says more than the first such read.
+        return Staleness.of(story.part).stream()
+                .filter(one -> one.stale() && one.read().servedBy() == null)
+                .max(Comparator.comparingLong(ReadStaleness::staleNanos))
+                .map(stalest -> tell(stalest.read(), new StoryBuilder(story.part, story.causes)))
+                .filter(claims -> new Claims(claims).all(CoordinationClaim.OldCopy.class)
+                        .anyMatch(old -> old.why() == CoordinationClaim.OldCopy.Why.NO_WATCH || old.why() == CoordinationClaim.OldCopy.Why.ANSWER_IGNORED))
+                .orElseGet(() -> tell(read, story));
+    }
+
+    private static List<Claim> tell(Operation read, StoryBuilder story) {
         List<Operation> writes = story.part.history().operations().stream()
                 .filter(one -> one.ok() && !one.isRead() && one.precedes(read) && one.command().key().equals(read.command().key()))
                 .toList();

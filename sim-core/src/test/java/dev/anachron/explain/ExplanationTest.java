@@ -118,7 +118,7 @@ class ExplanationTest {
                         s took c2's write x=8 token=34.
                         A fault ended: pause c1.
                         c1 sent its write x=8 token=33, 298 ms after it had lost the lock.
-                        s took it, although it had already taken write x=8 token=34.
+                        s took c1's write, although it had already taken write x=8 token=34.
                         So c1 and c2 both wrote as holders of one lock, and c2's write x=8 token=34 is lost: c1 had not seen it when it made write x=8 token=33.
                         """);
         assertThat(explain(new TokenOrder(), history, trace))

@@ -1,0 +1,114 @@
+package dev.anachron.audit;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.anachron.trace.FaultType;
+import java.nio.file.Files;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import java.util.List;
+import dev.anachron.explain.Narrator;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.anachron.cli.Ran;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.run.Simulated;
+import dev.anachron.engine.Simulation;
+import dev.anachron.run.blame.StoryCauses;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import dev.anachron.load.Source;
+import dev.anachron.load.Overrides;
+import dev.anachron.explain.Claim;
+import dev.anachron.scenario.Scenario;
+
+/** Stories of locks, sessions, watches, logical clocks, generals and users' protocols, and proofs of {@code check}. */
+@Tag("slow")
+class CoordinationCasesTest {
+    private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/coordination");
+
+    @ParameterizedTest(name = "{0}: {2}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        held-write           | lost-updates           | lease expired after 400 ms, before its write arrived
+        fenced-write         | refused-writes         | it had already seen token 3
+        short-lease          | mutual-exclusion       | lease expired after 100 ms, before it wrote
+        late-release         | mutual-exclusion       | ann's release with another token freed bob's lock
+        forgotten-lock       | linearizable           | had forgotten that ann held the lock
+        lead-when-told       | mutual-exclusion       | without checking that it was first
+        herd                 | woken-at-once          | c2, c3 and c4 watched the same node
+        hasty-leader         | session-lifetime       | it had led for only 50 ms
+        fast-leader-clock    | session-lifetime       | it had heard of c1 only 288 ms before
+        server-behind        | single-system-image    | zk1 served c3 although it was behind
+        paused-holder        | unavailable-for        | until its session time-out of 500 ms
+        create-again         | unavailable-for        | c2 created a second node
+        forget-release       | unavailable-for        | c1 regarded the lock as released
+        watch-once           | linearizable           | had last read without a watch
+        count-events         | stale-reads            | did not put the service's last answer into its copy
+        three-generals       | agreement              | 1 of the 3 generals (n3) altered
+        obedient-generals    | agreement              | against the majority of its reports
+        short-round          | agreement              | only after its time for waiting was over
+        two-of-five-generals | agreement              | fewer than a third
+        letters-unread       | clock-condition        | beyond the time of the message
+        sending-uncounted    | clock-condition        | did not advance its clock for sending
+        one-counter          | strong-clock-condition | a single counter
+        left-behind          | behind-for             | from n1 to n3 were lost
+        same-id              | unique-ids             | n2 had heard from no other node
+        exception            | no-exceptions          | threw IllegalStateException
+        ping-pong            | no-storms              | led to the message Ping at n2 again
+        """)
+    void aStoryIsTrueAndNamesTheMechanism(String name, String subject, String cause) throws Exception {
+        Judged judged = judged(name);
+        Finding finding = finding(subject, judged);
+        List<Claim> story = judged.claims(finding);
+
+        assertThat(story).allMatch(claim -> Auditor.of(claim, finding, judged.dossier()).isTrue(claim));
+        assertThat(new Narrator(judged.dossier()).outcome(story)).isPresent();
+        assertThat(new Narrator(judged.dossier()).cause(story).orElse("")).contains(cause);
+    }
+
+    @Test
+    void aHoldIsNoJam() throws Exception {
+        Judged judged = judged("held-answer");
+
+        assertThat(judged.story(finding("linearizable", judged)).toString()).contains("the hold at 3.800 s").doesNotContain("jam");
+        assertThat(Stream.of(FaultType.values()).map(FaultType::noun)).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void noChronicleFollowsTheStoryOfAWait() throws Exception {
+        assertThat(judged("paused-holder").chronicle()).isEmpty();
+    }
+
+    @Test
+    void readYourWritesCitesTheWriteThatIsMissing() throws Exception {
+        Judged judged = judged("order-reversed");
+
+        assertThat(judged.proof(finding("read-your-writes", judged)).get(0).text()).contains("milk");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        failed-addition-read | line 2      p6 add & nothing can have been added & :info, not :fail
+        failed-write-read    | line 3      p1 write & line 5 & :info, not :fail
+        too-large-sum        | at 0.004 s, but only 19 can have been added
+        """)
+    void aProofCitesTheOperationThatMatters(String name, String said) {
+        assertThat(Ran.of("check", CASES.resolve(name + ".edn").toString()).out())
+                .contains(said.split(" & "))
+                .doesNotContain("--initial", "no client had asked");
+    }
+
+    private static Judged judged(String name) throws Exception {
+        Source source = new Source(name, Files.readString(CASES.resolve(name + ".yaml")));
+        Scenario scenario = ScenarioLoader.load(source, Overrides.NONE, new Careless()).scenario();
+        Scenario.Variant variant = scenario.variants().get(0);
+        return StoryCauses.of(Judgement.check(List.of(new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())))).get(0));
+    }
+
+    private static Finding finding(String subject, Judged judged) {
+        return Stream.concat(judged.findings().stream(), judged.limits().stream()).filter(one -> one.checker().equals(subject)).findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,139 @@
+package dev.anachron.audit;
+
+import java.util.ArrayList;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import java.nio.file.Files;
+import dev.anachron.report.Judged.Finding;
+import java.util.HashMap;
+import java.util.HashSet;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import dev.anachron.library.Library;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.anachron.explain.Narrator;
+import dev.anachron.load.Overrides;
+import java.util.function.Predicate;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.load.ScenarioLoader;
+import java.util.Set;
+import dev.anachron.run.Simulated;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.Source;
+import dev.anachron.run.blame.StoryCauses;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import java.util.TreeSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * No sentence without a check. For each component of each kind of claim, some small run must have a claim that the auditor
+ * accepts, and rejects with another value of that component. So a new kind needs a check, and a scenario in {@link #SAMPLES}.
+ */
+@Tag("slow")
+class EveryClaimIsCheckedTest {
+    private static final Path SAMPLES = Path.of("src/test/resources/dev/anachron/audit");
+
+    /** For the kinds that no file has. */
+    private static final List<String> CATALOGUE = List.of("empty-record", "sharded-session", "merged-cart", "monotonic-reads", "lost-delete");
+
+    private static final int OF_A_KIND_IN_A_STORY = 4;
+    private static final long BUDGET = 2_000;
+
+    /** By kind, the components to whose falsification the auditor has not objected yet. */
+    private final Map<Class<?>, List<RecordComponent>> unchecked = new LinkedHashMap<>();
+
+    private final Set<Class<?>> sampled = new HashSet<>();
+    private final Set<String> problems = new TreeSet<>();
+
+    @Test
+    void theAuditorAcceptsTrueClaimsAndRejectsFalsifiedOnes() throws Exception {
+        collect(Claim.class);
+        for (Source source : sources()) {
+            if (!unchecked.isEmpty()) {
+                sample(source);
+            }
+        }
+        unchecked.forEach((kind, components) -> problems.add(kind.getName()
+                + (sampled.contains(kind) ? " may have a false " + components.stream().map(RecordComponent::getName).toList() : " has no sample")));
+        assertThat(problems).isEmpty();
+    }
+
+    private void collect(Class<?> kind) {
+        if (kind.isRecord()) {
+            unchecked.put(kind, new ArrayList<>(List.of(kind.getRecordComponents())));
+        } else if (kind.isSealed()) {
+            Stream.of(kind.getPermittedSubclasses()).forEach(this::collect);
+        } else {
+            problems.add(kind.getName() + " is neither a record nor sealed");
+        }
+    }
+
+    private static List<Source> sources() throws Exception {
+        List<Source> sources = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(SAMPLES)) {
+            for (Path file : files.filter(one -> one.toString().endsWith(".yaml")).sorted().toList()) {
+                sources.add(new Source(SAMPLES.relativize(file).toString(), Files.readString(file)));
+            }
+        }
+        for (String name : CATALOGUE) {
+            sources.add(new Library().find(name));
+        }
+        return sources;
+    }
+
+    private void sample(Source source) {
+        Scenario scenario;
+        try {
+            scenario = ScenarioLoader.load(source, Overrides.NONE, new Careless()).scenario();
+        } catch (InvalidScenarioException e) {
+            return; // some files are cases for the loader, or for other users' protocols
+        }
+        long t0 = System.nanoTime(); int n0 = unchecked.values().stream().mapToInt(List::size).sum(); //DEBUG
+        for (Scenario.Variant variant : scenario.variants()) {
+            Judged judged = Judgement.within(BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
+            Judged told = judged.run().events() <= 1_500 ? StoryCauses.of(judged) : judged;
+            Stream.concat(told.explained().stream(), told.limits().stream())
+                    .distinct()
+                    .forEach(finding -> sample(scenario.name() + ", " + variant.name(), told, finding));
+        }
+        System.out.println("DBG " + (System.nanoTime() - t0) / 1000000 + " " + scenario.name() + " " + (n0 - unchecked.values().stream().mapToInt(List::size).sum())); //DEBUG
+    }
+
+    private void sample(String name, Judged judged, Finding finding) {
+        Map<Class<?>, Integer> tried = new HashMap<>();
+        for (Claim claim : judged.claims(finding)) {
+            Class<?> kind = claim.getClass();
+            List<RecordComponent> open = unchecked.get(kind);
+            if (open == null || tried.merge(kind, 1, Integer::sum) > OF_A_KIND_IN_A_STORY) {
+                continue;
+            }
+            Auditor auditor = Auditor.of(claim, finding, judged.dossier());
+            Predicate<Claim> isTrue = one -> auditor.isTrue(one)
+                    && (!(one instanceof Conclusion.Cause cause) || new CauseAuditor(judged, finding).isTrue(cause));
+            if (isTrue.test(claim)) {
+                sampled.add(kind);
+                open.removeIf(component -> Falsifier.falsified(claim, component).anyMatch(other -> rejects(isTrue, other)));
+                unchecked.values().removeIf(List::isEmpty);
+            } else {
+                problems.add(name + ": false " + kind.getSimpleName() + ": " + new Narrator(judged.dossier()).sentence(claim).text());
+            }
+        }
+    }
+
+    /** An auditor may fail to look up what a false claim names, which would fail an audit, too. */
+    private static boolean rejects(Predicate<Claim> isTrue, Claim falsified) {
+        try {
+            return !isTrue.test(falsified);
+        } catch (RuntimeException e) {
+            return true;
+        }
+    }
+}
