@@ -19,7 +19,17 @@ public final class Deflate {
      * @param pixels line after line, with red, green and blue in their lowest three bytes
      */
     public static byte[] picture(int[] pixels, int width) {
-        PixelRuns runs = new PixelRuns(pixels, width);
+        return picture(pixels, width, (line, fromX, toX) -> {});
+    }
+
+    /** Receives the stretches of a picture that differ from the line above; the first line is compared with black. */
+    public interface Changes {
+        void between(int line, int fromX, int toX);
+    }
+
+    /** The same, for a caller who would otherwise have to read all pixels again. */
+    public static byte[] picture(int[] pixels, int width, Changes changes) {
+        PixelRuns runs = new PixelRuns(pixels, width, changes);
         return zlib(runs.packed(), runs.checksum());
     }
 

@@ -28,6 +28,7 @@ final class Differences {
     private final int[] pixels;
     private final int lines;
     private final int[] black;
+    private final Deflate.Changes changes;
 
     /** The sum of all bytes, and the sum of all values of that sum. */
     private long sum = 1;
@@ -40,7 +41,8 @@ final class Differences {
      * @param pixels line after line, with red, green and blue in their lowest three bytes
      * @param lines the number of lines to keep
      */
-    Differences(int[] pixels, int width, int lines) {
+    Differences(int[] pixels, int width, int lines, Deflate.Changes changes) {
+ this.changes = changes;
         this.pixels = pixels;
         this.width = width;
         this.lines = lines;
@@ -69,6 +71,7 @@ final class Differences {
         sum += FILTER_UP;
         sums += sum * (1 + BYTES * width);
         int x = 0;
+ int changedFrom = 0;
         while (x < width) {
             int now = pixels[from + x];
             int then = others[above + x];
@@ -79,6 +82,8 @@ final class Differences {
                     x += Math.max(1, same(pixels, from + x, others, above + x, width - x));
                 } while (x < width && ((pixels[from + x] ^ others[above + x]) & COLOUR) == 0);
                 zeros[first] = x - first;
+ tell(line, changedFrom, first);
+ changedFrom = x;
             } else {
                 // With its highest bit set, no byte borrows from the next.
                 int low = (now | HIGHEST_BITS) - (then & ~HIGHEST_BITS);
@@ -91,8 +96,15 @@ final class Differences {
                 ring[start + x++] = difference;
             }
         }
+        tell(line, changedFrom, width);
         sum %= ADLER;
         sums %= ADLER;
+    }
+
+    private void tell(int line, int fromX, int toX) {
+        if (fromX < toX) {
+            changes.between(line, fromX, toX);
+        }
     }
 
     /** What {@link java.util.zip.Adler32} gives for the lines so far. */

@@ -37,9 +37,9 @@ final class PixelRuns {
     private int end;
 
     /** Prepares for pixels with red, green and blue in their lowest three bytes, line after line. */
-    PixelRuns(int[] pixels, int width) {
+    PixelRuns(int[] pixels, int width, Deflate.Changes changes) {
         int within = DeflateBlocks.WINDOW / (1 + BYTES * width) + 2;
-        this.differences = new Differences(pixels, width, within);
+        this.differences = new Differences(pixels, width, within, changes);
         this.ring = differences.ring;
         this.width = width;
         this.reach = DeflateBlocks.WINDOW / BYTES;

@@ -1,5 +1,7 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.codec.pack.Deflate;
+
 import dev.anachron.picture.model.Drawing;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * figure is painted once, by the first thread that needs it, and the grid gets a reduced copy.
  */
 public final class ContactSheet {
-    private static final int COLUMNS = 4;
+    private static final int SHIFT = 2;
+    private static final int COLUMNS = 1 << SHIFT;
     private static final int WIDTH = Png.WIDTH / COLUMNS;
     private static final int HEIGHT = Png.HEIGHT / COLUMNS;
 
@@ -42,8 +45,10 @@ public final class ContactSheet {
         public synchronized byte[] png() {
             if (png == null) {
                 int[] pixels = Png.pixels(Png.image(drawing.get(), Png.WIDTH));
-                reduce(pixels, grid(), (row * HEIGHT * columns + column) * WIDTH);
-                png = PngFile.bytes(pixels, Png.WIDTH);
+                boolean[] changed = new boolean[(HEIGHT + 1) * WIDTH];
+                byte[] packed = Deflate.picture(pixels, Png.WIDTH, (line, fromX, toX) -> mark(line, fromX, toX, changed));
+                reduce(pixels, changed, grid(), (row * HEIGHT * columns + column) * WIDTH);
+                png = PngFile.bytes(packed, Png.WIDTH, Png.HEIGHT);
             }
             return png;
         }
@@ -94,44 +99,30 @@ public final class ContactSheet {
     }
 
     /** Writes the means of squares of pixels. Most squares equal the one above, and are copied. */
-    private void reduce(int[] pixels, int[] into, int corner) {
+    private void reduce(int[] pixels, boolean[] changed, int[] into, int corner) {
         int width = columns * WIDTH;
-        boolean[] changed = new boolean[WIDTH];
+        Arrays.fill(changed, 0, WIDTH, true);
         for (int y = 0; y < HEIGHT; y++) {
             int line = corner + y * width;
-            int from = y * COLUMNS * Png.WIDTH;
-            if (y == 0) {
-                Arrays.fill(changed, true);
-            } else {
+            if (y > 0) {
                 System.arraycopy(into, line - width, into, line, WIDTH);
-                for (int i = 0; i < COLUMNS; i++) {
-                    markChanges(pixels, from + i * Png.WIDTH, changed);
-                }
             }
+            int first = y * WIDTH;
             for (int x = 0; x < WIDTH; x++) {
-                if (changed[x]) {
-                    changed[x] = false;
-                    into[line + x] = mean(pixels, from + x * COLUMNS);
+                if (changed[first + x]) {
+                    into[line + x] = mean(pixels, (y * Png.WIDTH + x) * COLUMNS);
                 }
             }
         }
     }
 
-    /** Marks the squares in which this line differs from the same line of the squares above. */
-    private static void markChanges(int[] pixels, int line, boolean[] changed) {
-        int above = line - COLUMNS * Png.WIDTH;
-        int x = 0;
-        while (x < Png.WIDTH) {
-            if (!changed[x / COLUMNS]) {
-                int same = Arrays.mismatch(
-                        pixels, line + x, line + Png.WIDTH, pixels, above + x, above + Png.WIDTH);
-                if (same < 0) {
-                    return;
-                }
-                x += same;
-                changed[x / COLUMNS] = true;
-            }
-            x = (x / COLUMNS + 1) * COLUMNS;
+    /** Marks the squares that may differ from those above: a change within a square also shows in the one below. */
+    private static void mark(int line, int fromX, int toX, boolean[] changed) {
+        int own = (line >> SHIFT) * WIDTH;
+        int below = ((line + COLUMNS - 1) >> SHIFT) * WIDTH;
+        for (int x = fromX >> SHIFT; x <= (toX - 1) >> SHIFT; x++) {
+            changed[own + x] = true;
+            changed[below + x] = true;
         }
     }
 

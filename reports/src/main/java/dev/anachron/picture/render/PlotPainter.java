@@ -20,13 +20,11 @@ import org.jfree.chart.axis.AxisState;
 import org.jfree.chart.axis.NumberAxis;
 import org.jfree.chart.axis.NumberTick;
 import org.jfree.chart.plot.DatasetRenderingOrder;
-import org.jfree.chart.plot.IntervalMarker;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.renderer.xy.StandardXYBarPainter;
 import org.jfree.chart.renderer.xy.XYBarRenderer;
 import org.jfree.chart.renderer.xy.XYItemRenderer;
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
-import org.jfree.chart.ui.Layer;
 import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.chart.ui.TextAnchor;
@@ -37,14 +35,14 @@ import org.jfree.data.xy.XYSeries;
 import org.jfree.data.xy.XYSeriesCollection;
 
 /**
- * Converts the plot of a drawing into a JFreeChart: axes, grid, bands and marks. Its axes use
+ * Converts the plot of a drawing into a JFreeChart: axes, grid and marks. Its axes use
  * design units, since the layout has already converted all values.
  */
 final class PlotPainter {
     static final Color TEXT = new Color(Palette.rgb(Role.MARK));
-    private static final Color GRID = new Color(0xE2, 0xE2, 0xE2);
+    private static final Color GRID = new Color(0, 0, 0, 0xFF - 0xE2);
     private static final Color LINE = new Color(0x77, 0x77, 0x77);
-    private static final Color BAND = new Color(0x22, 0x22, 0x22, 20);
+    
 
     private final Drawing drawing;
     private final Mark.Plot content;
@@ -56,19 +54,14 @@ final class PlotPainter {
     }
 
     static void paint(Drawing drawing, Mark.Plot plot, Graphics2D graphics) {
+        BandPainter.paint(plot, graphics);
         JFreeChart chart = new PlotPainter(drawing, plot).chart();
         chart.draw(graphics, new Rectangle2D.Double(0, 0, drawing.width(), drawing.height()));
     }
 
     private JFreeChart chart() {
         axes();
-        for (Box band : content.bands()) {
-            // A band without length is still a line.
-            double to = Math.max(band.right(), band.x() + 1);
-            IntervalMarker marker = new IntervalMarker(band.x(), to, BAND);
-            marker.setOutlinePaint(null);
-            plot.addDomainMarker(marker, Layer.BACKGROUND);
-        }
+        
         int index = 0;
         for (Mark.Simple mark : content.marks()) {
             plot.setDataset(index, dataset(mark));

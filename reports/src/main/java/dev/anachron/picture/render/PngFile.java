@@ -26,12 +26,17 @@ final class PngFile {
 
     /** The content of the file for pixels, line after line. */
     static byte[] bytes(int[] pixels, int width) {
+        return bytes(Deflate.picture(pixels, width), width, pixels.length / width);
+    }
+
+    /** The content of the file for pixels that {@link Deflate} has packed. */
+    static byte[] bytes(byte[] packed, int width, int height) {
         try {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream(64 * 1024);
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream(packed.length + 64);
             DataOutputStream out = new DataOutputStream(bytes);
             out.writeLong(SIGNATURE);
-            chunk(out, "IHDR", header(width, pixels.length / width));
-            chunk(out, "IDAT", Deflate.picture(pixels, width));
+            chunk(out, "IHDR", header(width, height));
+            chunk(out, "IDAT", packed);
             chunk(out, "IEND", new byte[0]);
             return bytes.toByteArray();
         } catch (IOException e) {
