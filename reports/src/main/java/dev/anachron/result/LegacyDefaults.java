@@ -1,6 +1,7 @@
 package dev.anachron.result;
 
 import dev.anachron.page.Distinction;
+import dev.anachron.picture.figure.Figure;
 
 import dev.anachron.picture.model.Drawing;
 
@@ -37,6 +38,7 @@ final class LegacyDefaults extends JacksonAnnotationIntrospector {
             Map.entry(TransactionCost.class, TransactionCost.NONE),
             Map.entry(SummaryPicture.class, SummaryPicture.NONE),
             Map.entry(Drawing.class, Drawing.NONE),
+            Map.entry(Figure.Note.class, Figure.Note.NONE),
             Map.entry(Lesson.class, Lesson.NONE),
             Map.entry(Caption.class, Caption.NONE),
             Map.entry(Parties.class, Parties.NONE),

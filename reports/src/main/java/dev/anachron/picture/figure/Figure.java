@@ -36,11 +36,27 @@ public record Figure(
      * The texts around a picture.
      *
      * @param title its finding, or else its subject
-     * @param subtitle the numbers behind it
+     * @param subtitle the numbers behind it, in one short line
      * @param alt the text for screen readers
      * @param notice the text in the middle of a picture without marks; otherwise empty
+     * @param note the details that are too much for a slide
      */
-    public record Heading(String title, String subtitle, String alt, String notice) {}
+    public record Heading(String title, String subtitle, String alt, String notice, Note note) {
+        /** A heading without a note. */
+        public Heading(String title, String subtitle, String alt, String notice) {
+            this(title, subtitle, alt, notice, Note.NONE);
+        }
+    }
+
+    /** Sentences for the caption in a page; empty for none. */
+    public record Note(String text) {
+        public static final Note NONE = new Note("");
+    }
+
+    /** The note, followed by the explanation of this kind of chart. */
+    public String caption(String explanation) {
+        return (heading.note().text() + " " + explanation).trim();
+    }
 
     /** A labelled stretch of x, for example while a fault acts. */
     public record Band(double from, double to, String label) {

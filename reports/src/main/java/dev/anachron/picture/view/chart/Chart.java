@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.chart;
 
+import java.util.List;
+
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Judged;
 
@@ -34,7 +36,7 @@ public interface Chart extends ChartKind {
 
     /** The texts around a chart whose title is its finding. */
     default Figure.Heading findingHeading(
-            Judged judged, String finding, String details, String notice) {
+            Judged judged, String finding, List<String> details, String notice) {
         return TitleWords.heading(title(judged), finding, details, notice);
     }
 
@@ -45,7 +47,12 @@ public interface Chart extends ChartKind {
      */
     default Figure.Heading summaryHeading(
             Judged judged, String content, String summary, boolean empty) {
-        return new Figure.Heading(
-                title(judged), summary, content + ": " + summary + ".", empty ? summary : "");
+        return summaryHeading(judged, content, List.of(summary), empty);
+    }
+
+    /** The same for a summary in clauses, the most important first. */
+    default Figure.Heading summaryHeading(Judged judged, String content, List<String> clauses, boolean empty) {
+        String summary = String.join("; ", clauses);
+        return TitleWords.summary(title(judged), clauses, content + ": " + summary + ".", empty ? summary : "");
     }
 }

@@ -46,7 +46,7 @@ public final class OverTime {
         return new Axis.Numbers(Axis.Numbers.TIME, "s", Scale.LINEAR, 0, seconds(endNanos(run)));
     }
 
-    /** A band for each fault, cut off at the end of the run. */
+    /** A band for each fault, cut off at the end of the run. Faults of recorded histories keep their spelling. */
     public static List<Figure.Band> bands(Run run) {
         long end = endNanos(run);
         return run.faults().stream()
@@ -54,7 +54,7 @@ public final class OverTime {
                 .map(fault -> new Figure.Band(
                         seconds(fault.atNanos()),
                         seconds(Math.min(fault.untilNanos(), end)),
-                        name(fault)))
+                        fault.label().equals(fault.what()) ? name(fault) : TitleWords.capitalised(name(fault))))
                 .toList();
     }
 
@@ -72,5 +72,13 @@ public final class OverTime {
                 .map(band -> new Figure.Band(
                         Math.max(from, band.from()), Math.min(to, band.to()), band.label()))
                 .toList();
+    }
+
+    /** {@code during the partition}, {@code during faults}; with a space before it, and empty for none. */
+    public static String during(List<Run.FaultReport> faults) {
+        if (faults.isEmpty()) {
+            return "";
+        }
+        return faults.size() == 1 ? " during the " + faults.get(0).type().noun() : " during faults";
     }
 }

@@ -1,11 +1,18 @@
 package dev.anachron.picture.view.chart;
 
+import java.util.ArrayList;
+import java.util.List;
+import dev.anachron.picture.layout.TextWidth;
+
 import dev.anachron.base.Digits;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Figure;
 
 /** Shares and lists in the titles of charts. */
 public final class TitleWords {
+    /** The letters of a subtitle that an audience reads at a glance. */
+    public static final int LONGEST_SUBTITLE = 90;
+
     private TitleWords() {}
 
     /** {@code 3.6%}, {@code 38%}. */
@@ -27,8 +34,38 @@ public final class TitleWords {
         };
     }
 
-    static Figure.Heading heading(String subject, String finding, String details, String notice) {
-        String subtitle = details.isEmpty() ? subject : subject + ". " + details;
-        return new Figure.Heading(finding, subtitle, finding + ". " + subtitle, notice);
+
+    /**
+     * A heading whose title is a finding. The subtitle has the subject, and the first sentence if that fits; the other
+     * sentences become the note. Empty ones are skipped.
+     */
+    public static Figure.Heading heading(String subject, String finding, List<String> sentences, String notice) {
+        List<String> rest = new ArrayList<>(sentences);
+        String subtitle = TextWidth.brief(subject, LONGEST_SUBTITLE);
+        if (!rest.isEmpty() && joined(subject, ". ", rest.get(0)).length() <= LONGEST_SUBTITLE) {
+            subtitle = joined(subject, ". ", rest.remove(0));
+        }
+        rest.removeIf(String::isEmpty);
+        return new Figure.Heading(finding, subtitle, finding + ". " + subtitle, notice, new Figure.Note(String.join(" ", rest)));
+    }
+
+    /** A heading whose subtitle has as many clauses as fit. If any is left out, the note has them all. */
+    public static Figure.Heading summary(String title, List<String> clauses, String alt, String notice) {
+        List<String> shown = new ArrayList<>(clauses);
+        shown.removeIf(String::isEmpty);
+        String whole = String.join("; ", shown);
+        if (whole.length() <= LONGEST_SUBTITLE) {
+            return new Figure.Heading(title, whole, alt, notice);
+        }
+        while (shown.size() > 1 && String.join("; ", shown).length() > LONGEST_SUBTITLE) {
+            shown.remove(shown.size() - 1);
+        }
+        return new Figure.Heading(title, TextWidth.brief(String.join("; ", shown), LONGEST_SUBTITLE), alt, notice,
+                new Figure.Note("In full: " + whole + "."));
+    }
+
+    /** The text with a capital first letter. */
+    static String capitalised(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }

@@ -91,7 +91,7 @@ public final class VariantRows {
                         : "");
         long least = Math.min(leastNanos, mostNanos);
         return new Figure(
-                TitleWords.heading(subject, finding, details, ""),
+                TitleWords.heading(subject, finding, List.of(details), ""),
                 Durations.axis(measured, least, least, mostNanos),
                 new Axis.Lanes("", names),
                 Stream.concat(keys.values().stream(), series.stream()).toList());

@@ -1,5 +1,9 @@
 package dev.anachron.picture.view.chart.availability;
 
+import dev.anachron.picture.view.chart.OutageTitle;
+import java.util.stream.Stream;
+import dev.anachron.picture.view.chart.TitleWords;
+
 import dev.anachron.base.Digits;
 import dev.anachron.check.measure.AvailableShare;
 import dev.anachron.check.measure.WriteOutage;
@@ -53,17 +57,16 @@ public final class AvailabilityChart extends AbstractChart implements Chart {
     }
 
     private Figure.Heading heading(Judged judged, Windows windows, double[] percent) {
-        String words = percent.length == 0
-                ? "no client asked for anything"
-                : told(Arrays.stream(percent).min().orElse(0), windows, percent)
-                        + WriteOutage.longest(judged.dossier())
-                                .map(one -> "; " + one.text())
-                                .orElse("");
-        return summaryHeading(
-                judged,
-                "The share of the clients' time in which they got answers, over time",
-                words,
-                percent.length == 0);
+        String content = "The share of the clients' time in which they got answers, over time";
+        if (percent.length == 0) {
+            return summaryHeading(judged, content, "no client asked for anything", true);
+        }
+        String worst = told(Arrays.stream(percent).min().orElse(0), windows, percent);
+        List<String> writes = WriteOutage.longest(judged.dossier()).map(WriteOutage::text).stream().toList();
+        return OutageTitle.of(judged)
+                .map(outage -> TitleWords.heading(title(judged) + ": " + worst, outage,
+                        writes.stream().map(one -> "Also, " + one + ".").toList(), ""))
+                .orElseGet(() -> summaryHeading(judged, content, Stream.concat(Stream.of(worst), writes.stream()).toList(), false));
     }
 
     private static String told(double least, Windows windows, double[] percent) {

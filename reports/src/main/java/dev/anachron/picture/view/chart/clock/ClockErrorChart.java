@@ -144,7 +144,7 @@ public final class ClockErrorChart extends AbstractChart implements Chart {
 
     private Figure.Heading heading(Judged judged, List<Clocks> wrong) {
         List<String> parts = wrong.stream().map(ClockErrorChart::words).toList();
-        String summary = parts.isEmpty() ? "every clock was true" : String.join("; ", parts);
+        List<String> summary = parts.isEmpty() ? List.of("every clock was true") : parts;
         return summaryHeading(
                 judged,
                 "How far each wrong clock was ahead of true time",

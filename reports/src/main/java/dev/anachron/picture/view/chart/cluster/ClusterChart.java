@@ -92,9 +92,7 @@ public final class ClusterChart extends AbstractChart implements Chart {
         String told = nodes.stream()
                 .map(node -> node + " " + Painted.words(last, node))
                 .collect(Collectors.joining("; "));
-        return new Figure.Heading(
-                title(judged),
-                TitleWords.joined(Decisive.broken(judged), "; ", rivals),
+        return TitleWords.summary(title(judged), List.of(Decisive.broken(judged), rivals),
                 "The cluster at " + moments.get(moments.size() - 1).text() + ". " + told + ".",
                 "");
     }

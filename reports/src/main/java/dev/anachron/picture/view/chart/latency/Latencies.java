@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.chart.latency;
 
+import java.util.function.Predicate;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
@@ -159,5 +161,19 @@ public record Latencies(
 
     boolean omissionHidesTail() {
         return measured() && due.p99().nanos() > 2 * sent.p99().nanos();
+    }
+
+    /** Tests whether an operation was sent before the first of several answers, while the cluster was starting. */
+    Predicate<Operation> startUp() {
+        long firstNanos = answered.size() < LatencyFindings.FEWEST
+                ? 0
+                : answered.stream().mapToLong(Operation::returnedNanos).min().orElse(0);
+        return operation -> operation.invokedNanos() < firstNanos;
+    }
+
+    /** Whether only operations of the {@link #startUp} waited this long. */
+    boolean isOfStartUp(Sample sample) {
+        return (sample.over() ? unanswered().stream() : answered.stream().filter(one -> one.latencyNanos() >= sample.nanos()))
+                .allMatch(startUp());
     }
 }

@@ -52,7 +52,7 @@ public final class LatencyChart extends AbstractChart implements Chart {
             }
         }
         series.addAll(onTop);
-        LatencyFindings findings = new LatencyFindings(run, kinds);
+        LatencyFindings findings = new LatencyFindings(judged, kinds);
         return OverTime.figure(
                 run,
                 findingHeading(

@@ -30,7 +30,14 @@ public final class LatencyComparison extends AbstractChart implements Comparison
     private static final int NAMED = 3;
 
     /** The operations of one kind in a variant. */
-    private record Row(int lane, String variant, Latencies latencies) {}
+    private record Row(int lane, String variant, Latencies latencies) {
+        boolean hasTailOfStartUp() {
+            return latencies.isOfStartUp(latencies.sent().p99());
+        }
+    }
+
+    /** The factor between the slowest and the fastest variant, and the finding about it. */
+    private record Difference(double factor, String text) {}
 
     public LatencyComparison() {
         super(
@@ -67,7 +74,8 @@ public final class LatencyComparison extends AbstractChart implements Comparison
             double offset = kinds.indexOf(row.latencies.kind()) - (kinds.size() - 1) / 2.0;
             add(chart, row.lane + offset * gap, row.latencies);
         }
-        List<String> findings = findings(rows, kinds);
+        List<Judged> shown = report.variants().subList(0, lanes);
+        List<String> findings = findings(rows, kinds, ExpectedLatency.of(report).flatMap(one -> one.comparison(shown)));
         return Optional.of(chart.figure(
                 this,
                 report,
@@ -105,8 +113,8 @@ public final class LatencyComparison extends AbstractChart implements Comparison
         chart.label(y, role, String.join("; ", parts));
     }
 
-    /** At least one, the gravest first. */
-    private static List<String> findings(List<Row> all, List<OperationKind> kinds) {
+    /** At least one, the expected number and then the gravest first. */
+    private static List<String> findings(List<Row> all, List<OperationKind> kinds, Optional<String> expected) {
         List<List<Row>> byKind = kinds.stream()
                 .map(kind -> all.stream()
                         .filter(row -> row.latencies.kind() == kind && row.latencies.measured())
@@ -114,18 +122,26 @@ public final class LatencyComparison extends AbstractChart implements Comparison
                 .filter(rows -> !rows.isEmpty())
                 .toList();
         List<String> findings = new ArrayList<>();
-        byKind.stream()
-                .filter(rows -> unanswered(rows) > 0)
+        expected.ifPresent(findings::add);
+ byKind.stream().filter(rows -> rows.stream().anyMatch(row -> row.latencies.sent().p99().over() && !row.hasTailOfStartUp()))
                 .sorted(Comparator.comparing(rows -> unanswered(rows) == rows.size()))
                 .findFirst()
                 .ifPresent(rows -> findings.add(outages(rows)));
-        difference(byKind, "median", Quantiles::median)
-                .or(() -> difference(byKind, "p99", Quantiles::p99))
-                .ifPresent(findings::add);
+        if (expected.isEmpty()) {
+            greatestDifference(byKind).ifPresent(one -> findings.add(one.text));
+        }
         if (findings.isEmpty()) {
-            findings.add("Median and p99 are about the same in every variant");
+            findings.add("The median is about the same in every variant");
         }
         return findings;
+    }
+
+    /** Medians are steadier, so the p99 is preferred only if it differs twice as much. */
+    private static Optional<Difference> greatestDifference(List<List<Row>> byKind) {
+        Optional<Difference> median = difference(byKind, "median", Quantiles::median);
+        return difference(byKind, "p99", Quantiles::p99)
+                .filter(tail -> median.isEmpty() || tail.factor > 2 * median.get().factor)
+                .or(() -> median);
     }
 
     /** The number of variants whose p99 falls among the operations without an answer. */
@@ -150,11 +166,11 @@ public final class LatencyComparison extends AbstractChart implements Comparison
     }
 
     /** The fastest and the slowest variant, for the kind in which they differ most. */
-    private static Optional<String> difference(
+    private static Optional<Difference> difference(
             List<List<Row>> byKind, String name, Function<Quantiles, Sample> which) {
         Comparator<Row> bySpeed = Comparator.comparingLong(
                 row -> which.apply(row.latencies.sent()).nanos());
-        String finding = null;
+        Difference finding = null;
         double greatest = DIFFERENT;
         for (List<Row> rows : byKind) {
             Row fastest = Collections.min(rows, bySpeed);
@@ -162,11 +178,11 @@ public final class LatencyComparison extends AbstractChart implements Comparison
             Sample fast = which.apply(fastest.latencies.sent());
             Sample slow = which.apply(slowest.latencies.sent());
             double factor = slow.nanos() / (double) Math.max(1, fast.nanos());
-            if (factor > greatest) {
+            if (factor > greatest && (slow.equals(slowest.latencies.sent().median()) || !slowest.hasTailOfStartUp())) {
                 greatest = factor;
-                finding = "The " + fastest.latencies.kind().noun() + " " + name + " is "
+                finding = new Difference(factor, "The " + fastest.latencies.kind().noun() + " " + name + " is "
                         + fast.text() + " in " + fastest.variant + " and " + slow.text() + " in "
-                        + slowest.variant;
+                        + slowest.variant);
             }
         }
         return Optional.ofNullable(finding);

@@ -39,7 +39,7 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
         List<Latencies> kinds = Latencies.of(judged);
         List<Series> series = new ArrayList<>();
         kinds.stream().filter(Latencies::measured).forEach(one -> add(series, one));
-        LatencyFindings findings = new LatencyFindings(judged.run(), kinds);
+        LatencyFindings findings = new LatencyFindings(judged, kinds);
         return new Figure(
                 findingHeading(
                         judged,

@@ -1,5 +1,9 @@
 package dev.anachron.picture.view.chart.latency;
 
+import dev.anachron.picture.view.chart.OutageTitle;
+
+import dev.anachron.report.Judged;
+
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Enumerations;
@@ -23,31 +27,49 @@ final class LatencyFindings {
     private static final String NOTHING = "No client asked for anything";
 
     /** Fewer operations have no typical latency. */
-    private static final int FEWEST = 5;
+    static final int FEWEST = 5;
 
     /** A title mentions failures from one in this many operations on. */
     private static final int ONE_FAILURE_IN = 20;
 
+    private final Judged judged;
     private final Run run;
     private final List<Latencies> kinds;
 
-    LatencyFindings(Run run, List<Latencies> kinds) {
-        this.run = run;
+    LatencyFindings(Judged judged, List<Latencies> kinds) {
+ this.judged = judged;
+ this.run = judged.run();
         this.kinds = kinds;
     }
 
-    /** The gravest thing that the chart over time shows. */
+    /** The expected number, or else the outage, or else the gravest thing that the chart over time shows. */
     String overTime() {
         if (kinds.isEmpty()) {
             return NOTHING;
         }
+        return ExpectedLatency.of(judged)
+                .map(this::withSlowdown)
+                .or(() -> OutageTitle.of(judged))
+                .orElseGet(this::gravest);
+    }
+
+    private String withSlowdown(ExpectedLatency expected) {
+        return expected.title(judged) + expected.kinds(judged)
+                .findFirst()
+                .flatMap(this::medians)
+                .filter(Medians::isSlowdown)
+                .map(both -> ";" + duringFaults() + " the median rose to " + both.during().text())
+                .orElse("");
+    }
+
+    private String gravest() {
         if (kinds.stream().anyMatch(this::lacksAnswers)) {
             return when(Latencies::unanswered, Latencies.fate(kinds.stream()));
         }
         if (kinds.stream()
                 .anyMatch(one -> (long) ONE_FAILURE_IN * one.failed().size()
                                 >= one.sent().count()
-                        && !one.failed().isEmpty())) {
+                        && !one.failed().stream().allMatch(one.startUp()))) {
             return when(Latencies::failed, "failed");
         }
         if (measured().findAny().isPresent() && measured().allMatch(this::isUnmoved)) {
@@ -58,25 +80,28 @@ final class LatencyFindings {
                         measured().flatMap(one -> slowdown(one).stream()),
                         measured().flatMap(one -> spike(one).stream()))
                 .findFirst()
-                .orElseGet(() -> each(
-                        "The median ",
-                        ", the median ",
-                        OperationKind::noun,
-                        " took ",
-                        Quantiles::median));
+                .orElseGet(this::typical);
+    }
+
+    private String typical() {
+        return each("The median ", ", the median ", OperationKind::noun, " took ", Quantiles::median);
     }
 
     /** A rare time-out that no fault explains is left to the subtitle. */
     private boolean lacksAnswers(Latencies one) {
-        return one.unanswered().stream().anyMatch(this::disturbed)
-                || 100L * one.unanswered().size() > one.sent().count();
+        List<Operation> later = one.unanswered().stream().filter(one.startUp().negate()).toList();
+ return later.stream().anyMatch(this::disturbed) || 100L * later.size() > one.sent().count();
     }
 
-    /** The tail of the distribution. */
+    /** The expected number, or else the tail of the distribution. */
     String distribution() {
+        return ExpectedLatency.of(judged).map(expected -> expected.title(judged)).orElseGet(this::tail);
+    }
+
+    private String tail() {
         Optional<Latencies> worst = measured()
-                .max(Comparator.comparingDouble(one -> one.sent().percentOver()))
-                .filter(one -> one.sent().max().over());
+                .filter(one -> one.sent().max().over() && !one.isOfStartUp(one.sent().max()))
+                .max(Comparator.comparingDouble(one -> one.sent().percentOver()));
         if (worst.isPresent()) {
             Latencies one = worst.get();
             return TitleWords.percent(one.sent().percentOver()) + " of "
@@ -90,7 +115,11 @@ final class LatencyFindings {
         if (measured().findAny().isEmpty()) {
             return kinds.isEmpty() ? NOTHING : "Every operation failed";
         }
-        if (measured().anyMatch(one -> one.sent().count() < 100)) {
+        boolean few = measured().anyMatch(one -> one.sent().count() < 100);
+        if (measured().anyMatch(one -> one.isOfStartUp(few ? one.sent().max() : one.sent().p99()))) {
+            return typical();
+        }
+        if (few) {
             return each(
                     "The slowest ",
                     ", the slowest ",
@@ -103,9 +132,9 @@ final class LatencyFindings {
     }
 
     /** The operations that were counted, and what waiting clients left out. */
-    String details() {
-        if (kinds.isEmpty()) {
-            return "";
+    List<String> details() {
+ if (kinds.isEmpty()) {
+ return List.of();
         }
         List<String> troubles = new ArrayList<>();
         add(troubles, Latencies::timedOut, " timed out");
@@ -115,11 +144,10 @@ final class LatencyFindings {
                 .map(one -> Counts.grouped(
                         one.sent().count() + one.failed().size(), one.kind().noun()))
                 .toList();
-        return Enumerations.all(counts)
-                + (troubles.isEmpty()
+        return List.of(Enumerations.all(counts) + (troubles.isEmpty()
                         ? ", all answered."
                         : ", of which " + Enumerations.all(troubles) + ".")
-                + omission();
+                , omission());
     }
 
     private void add(
@@ -146,7 +174,7 @@ final class LatencyFindings {
                         : "the " + one.kind().noun() + " p99 is "
                                 + one.due().p99().text())
                 .toList();
-        return " Waiting clients never sent about " + Enumerations.all(counts) + "; with those, "
+        return "Waiting clients never sent about " + Enumerations.all(counts) + "; with those, "
                 + Enumerations.all(effects) + ".";
     }
 
@@ -184,12 +212,16 @@ final class LatencyFindings {
     }
 
     private String duringFaults() {
-        return run.faults().size() == 1 ? " during the fault" : " during faults";
+        return OverTime.during(run.faults());
     }
 
     /** The medians during faults and at other times. */
     private record Medians(Sample during, Sample otherwise) {
-        double ratio() {
+        boolean isSlowdown() {
+ return ratio() > 2;
+ }
+
+ double ratio() {
             return (double) during.nanos() / Math.max(1, otherwise.nanos());
         }
     }
@@ -206,34 +238,29 @@ final class LatencyFindings {
                         new Quantiles(during).median(), new Quantiles(otherwise).median()));
     }
 
-    /** Whether faults left the median within a fifth, and did not cause the longest wait. */
+    /** Whether faults left the median within a fifth, and caused no long wait. */
     private boolean isUnmoved(Latencies one) {
         return medians(one).filter(both -> Math.abs(both.ratio() - 1) <= 0.2).isPresent()
-                && (spike(one).isEmpty()
-                        || one.answered().stream()
-                                .filter(this::disturbed)
-                                .noneMatch(slow ->
-                                        slow.latencyNanos() == one.sent().max().nanos()));
+                && spike(one).isEmpty();
     }
 
     private Optional<String> slowdown(Latencies one) {
         return medians(one)
-                .filter(both -> both.ratio() > 2)
+                .filter(Medians::isSlowdown)
                 .map(both -> "The median " + one.kind().noun() + " took "
                         + both.during().text() + duringFaults() + ", and "
                         + both.otherwise().text() + " otherwise");
     }
 
-    private static Optional<String> spike(Latencies one) {
+    /** A single slow operation is a finding only if it met a fault. */
+    private Optional<String> spike(Latencies one) {
         Sample median = one.sent().median();
-        long mostNanos = one.sent().max().nanos();
         return one.answered().stream()
-                .filter(slowest ->
-                        slowest.latencyNanos() == mostNanos && mostNanos > 10 * median.nanos())
-                .findFirst()
+                .filter(one.startUp().negate())
+                .max(Comparator.comparingLong(Operation::latencyNanos))
+                .filter(slowest -> disturbed(slowest) && slowest.latencyNanos() > 10 * median.nanos())
                 .map(slowest -> "The median " + one.kind().noun() + " took " + median.text()
-                        + ", but one sent at " + moment(slowest.invokedNanos()) + " took "
-                        + Durations.text(slowest.latencyNanos()));
+                        + ", but one" + duringFaults() + " took " + Durations.text(slowest.latencyNanos()));
     }
 
     /** {@code The median read took 4 ms, the median write 9 ms}. */

@@ -122,9 +122,9 @@ public final class LeadersChart extends AbstractChart implements Chart {
                 facts.leaders().isEmpty());
     }
 
-    private static String summary(Facts facts) {
+    private static List<String> summary(Facts facts) {
         if (facts.leaders().isEmpty()) {
-            return "no node became leader";
+            return List.of("no node became leader");
         }
         String led = led(facts);
         LeaderSpan longest = null;
@@ -137,10 +137,9 @@ public final class LeadersChart extends AbstractChart implements Chart {
             }
         }
         return longest == null
-                ? led + ", never two at once" + (facts.shards().divided() ? " in a shard" : "")
-                : led + "; " + longest.node() + " believed itself leader for "
+                ? List.of(led + ", never two at once" + (facts.shards().divided() ? " in a shard" : "")) : List.of(longest.node() + " believed itself leader for "
                         + SimTime.span(longestNanos / SimTime.MILLI * SimTime.MILLI)
-                        + " after it was voted out";
+                        + " after it was voted out", led);
     }
 
     /**

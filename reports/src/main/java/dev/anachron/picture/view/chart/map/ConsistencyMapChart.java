@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.chart.map;
 
+import dev.anachron.picture.view.chart.TitleWords;
+
 import dev.anachron.check.Verdict;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.lattice.Level;
@@ -145,7 +147,6 @@ public final class ConsistencyMapChart extends AbstractChart implements Chart {
         String alt = models.entrySet().stream()
                 .map(entry -> entry.getKey().text + ": " + String.join(", ", entry.getValue()))
                 .collect(Collectors.joining("; "));
-        return new Figure.Heading(
-                title(judged), subtitle, "Map of the consistency models. " + alt + ".", "");
+        return TitleWords.summary(title(judged), List.of(subtitle), "Map of the consistency models. " + alt + ".", "");
     }
 }

@@ -67,15 +67,13 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
                 + stale.max().text() + " out of date";
     }
 
-    /** The subtitle of a chart. */
-    String details() {
+    /** The sentences for subtitle and caption. */
+    List<String> details() {
         if (reads == 0) {
-            return "";
+            return List.of();
         }
-        return share() + " reads returned an overwritten value."
-                + (unanswered.isEmpty()
-                        ? ""
-                        : " " + Counts.grouped(unanswered.size(), "other read") + " " + fate + ".");
+        return List.of(share() + " reads were stale.",
+                unanswered.isEmpty() ? "" : Counts.grouped(unanswered.size(), "other read") + " " + fate + ".");
     }
 
     /** The text in the middle of a chart without marks. */

@@ -119,9 +119,7 @@ public final class StateChart extends AbstractChart implements Chart {
             board.tiles(still, node, COLUMNS / 2)
                     .forEach(tile -> told.append(", " + tile.mark() + " " + tile.words()));
         }
-        return new Figure.Heading(
-                title(judged),
-                TitleWords.joined(Decisive.broken(judged), "; ", board.legend()),
+        return TitleWords.summary(title(judged), List.of(board.legend(), Decisive.broken(judged)),
                 "What the nodes had in the end" + told + ".",
                 nodes.isEmpty() ? "no node had any data yet" : "");
     }

@@ -66,9 +66,7 @@ public final class LatencyStalenessComparison extends AbstractChart implements C
                 new Figure.Heading(
                         finding(places),
                         title()
-                                + ". Diamonds are medians; lines end at p99, with a cross if it had no answer.",
-                        alt,
-                        ""),
+                                + ". Diamonds are medians; lines end at p99.", alt, "", new Figure.Note("A cross marks a p99 without an answer.")),
                 latency(places),
                 staleness(places),
                 series));

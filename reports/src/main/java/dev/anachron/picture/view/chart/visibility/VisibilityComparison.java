@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.chart.visibility;
 
+import dev.anachron.picture.view.chart.TitleWords;
+
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.FreshAfter;
@@ -173,7 +175,7 @@ public final class VisibilityComparison extends AbstractChart implements Compari
         for (Curve curve : curves) {
             if (curve.stale()) {
                 double p999 = curve.p999Millis();
-                parts.add(curve.name() + " "
+                parts.add((parts.isEmpty() ? "99.9 % fresh: " : "") + curve.name() + " "
                         + (Double.isFinite(p999) ? Digits.brief(p999) + " ms" : "never"));
             }
         }
@@ -181,11 +183,11 @@ public final class VisibilityComparison extends AbstractChart implements Compari
                 .filter(curve -> !curve.stale())
                 .map(Curve::name)
                 .collect(Collectors.joining(", "));
-        String words = "99.9 % fresh: " + String.join(", ", parts)
-                + (never.isEmpty() ? "" : "; never stale: " + never);
-        return new Figure.Heading(
-                title(),
-                words,
+        if (!never.isEmpty()) {
+            parts.add("never stale: " + never);
+        }
+        String words = String.join("; ", parts);
+        return TitleWords.summary(title(), parts,
                 "How many in a hundred reads see a write against the time since it was acknowledged. "
                         + words + ".",
                 "");
