@@ -6,11 +6,8 @@ import dev.anachron.report.Report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 
 /**
  * The files of a result as values: their paths within the folder, with {@code /}, and their
@@ -35,12 +32,9 @@ public final class ResultFiles {
     private ResultFiles() {}
 
     /**
-     * All files. If there are several variants, the files of each are in a folder with its name.
-     *
-     * @param rendering the pictures and pages to draw
+     * The files that need no page. If there are several variants, the files of each are in a folder with its name.
      */
-    public static SortedMap<String, Content> of(
-            Report report, ScenarioTexts texts, Rendering rendering) {
+    public static SortedMap<String, Content> ofRuns(Report report, ScenarioTexts texts) {
         ResultFiles result = new ResultFiles();
         boolean several = report.variants().size() > 1;
         result.add(SCENARIO, several ? texts.whole() : only(report, texts));
@@ -53,25 +47,22 @@ public final class ResultFiles {
             }
             result.addRun(folder, judged);
         }
-        if (rendering.page() && rendering.charts().isEmpty()) {
-            result.addPageAlone(report, texts.request(), rendering.lesson());
-        } else if (rendering.page()) {
-            PageView page = PageView.of(report);
-            result.files.put(PAGE_DATA, PageDataWriter.content(page, texts.request()));
-            result.files.putAll(RenderedFiles.of(page, texts.request(), rendering));
-        }
         return result.files;
     }
 
-    /** Without pictures the paths are known beforehand, so the page is composed while other files are written. */
-    private void addPageAlone(Report report, String request, boolean lesson) {
-        Map<String, PageView> composed = new ConcurrentHashMap<>();
-        Supplier<PageView> page =
-                () -> composed.computeIfAbsent(PAGE, unused -> PageView.of(report));
-        files.put(
-                PAGE,
-                Content.later(() -> Content.of(RenderedFiles.html(page.get(), request, lesson))));
-        files.put(PAGE_DATA, Content.later(() -> PageDataWriter.content(page.get(), request)));
+    /**
+     * The page with its data and pictures.
+     *
+     * @param request the data with which the page runs the scenario itself, as JSON; empty if it cannot
+     */
+    public static SortedMap<String, Content> ofPage(Report report, String request, Rendering rendering) {
+        if (!rendering.page()) {
+            return new TreeMap<>();
+        }
+        PageView page = PageView.of(report);
+        SortedMap<String, Content> files = RenderedFiles.of(page, request, rendering);
+        files.put(PAGE_DATA, PageDataWriter.content(page, request));
+        return files;
     }
 
     /** The paths of all files that a stored result can have. */

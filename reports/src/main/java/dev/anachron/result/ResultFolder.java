@@ -1,5 +1,8 @@
 package dev.anachron.result;
 
+import java.util.Collections;
+import java.util.function.Supplier;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -9,15 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.SortedMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Writes the files of a result to the disk: all of them or none. They are written into a folder
@@ -38,7 +35,13 @@ public final class ResultFolder {
      */
     public static void write(Path folder, String scenario, SortedMap<String, Content> files)
             throws CannotWriteException {
-        write(folder, target -> ofResult(target, folder, scenario), files);
+        write(folder, scenario, files, Collections::emptySortedMap);
+    }
+
+    /** The same with further files, which this thread composes while other threads write the first ones. */
+    public static void write(Path folder, String scenario, SortedMap<String, Content> files, Supplier<SortedMap<String, Content>> further)
+            throws CannotWriteException {
+        write(folder, target -> ofResult(target, folder, scenario), files, further);
     }
 
     /** Finds the paths that may be replaced in a folder that is not empty, or refuses the folder. */
@@ -46,7 +49,11 @@ public final class ResultFolder {
         List<String> in(Path target) throws IOException, CannotWriteException;
     }
 
-    static void write(Path folder, Replaceable ours, SortedMap<String, Content> files)
+    static void write(Path folder, Replaceable ours, SortedMap<String, Content> files) throws CannotWriteException {
+        write(folder, ours, files, Collections::emptySortedMap);
+    }
+
+    private static void write(Path folder, Replaceable ours, SortedMap<String, Content> files, Supplier<SortedMap<String, Content>> further)
             throws CannotWriteException {
         ResultFolder result = new ResultFolder(resolved(folder));
         try {
@@ -54,7 +61,10 @@ public final class ResultFolder {
         } catch (IOException e) {
             throw new CannotWriteException(folder, e);
         }
-        filled(folder, result.target, files, FreshFolder::swap);
+        filled(folder, result.target, fresh -> {
+ new FileQueue(files, fresh).writeWhileComposing(further);
+ fresh.swap();
+ });
     }
 
     /**
@@ -64,7 +74,8 @@ public final class ResultFolder {
     public static void renew(StoredResult stored, SortedMap<String, Content> files)
             throws CannotWriteException {
         Path target = resolved(stored.folder());
-        filled(stored.folder(), target, files, fresh -> {
+        filled(stored.folder(), target, fresh -> {
+ new FileQueue(files, fresh).write();
             for (String path : files.keySet()) {
                 makeRoom(target.resolve(path));
             }
@@ -104,12 +115,11 @@ public final class ResultFolder {
         void with(FreshFolder fresh) throws IOException, CannotWriteException;
     }
 
-    private static void filled(Path named, Path target, SortedMap<String, Content> files, Step last)
+    private static void filled(Path named, Path target, Step fill)
             throws CannotWriteException {
         try (FreshFolder fresh = new FreshFolder(target)) {
             fresh.begin();
-            putAll(files, fresh);
-            last.with(fresh);
+            fill.with(fresh);
         } catch (IOException e) {
             throw new CannotWriteException(named, e);
         } catch (UncheckedIOException e) {
@@ -117,35 +127,7 @@ public final class ResultFolder {
         }
     }
 
-    /**
-     * Makes and writes the files on all processors. Those at the top come first: the page takes longest, and no
-     * processor should wait for it at the end.
-     */
-    private static void putAll(SortedMap<String, Content> files, FreshFolder fresh) {
-        Queue<Map.Entry<String, Content>> open = files.entrySet().stream()
-                .sorted(Comparator.comparingInt(file -> turn(file.getKey())))
-                .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
-        IntStream.range(0, Runtime.getRuntime().availableProcessors())
-                .parallel()
-                .forEach(unused -> {
-                    try {
-                        for (var file = open.poll(); file != null; file = open.poll()) {
-                            fresh.put(file.getKey(), file.getValue());
-                        }
-                    } finally {
-                        open.clear(); // after a failure the others stop, too
-                    }
-                });
-    }
 
-    /** The page's data come last, since they may have to wait for the page. */
-    private static int turn(String path) {
-        return switch (path) {
-            case ResultFiles.PAGE -> 0;
-            case ResultFiles.PAGE_DATA -> Integer.MAX_VALUE;
-            default -> path.split("/", -1).length;
-        };
-    }
 
     /**
      * Checks before a run whether its result can be written here.

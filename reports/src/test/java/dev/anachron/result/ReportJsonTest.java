@@ -67,7 +67,9 @@ class ReportJsonTest {
 
     @Test
     void everyFileIsRenderedAgainWithTheSameBytes() throws Exception {
-        var files = ResultFiles.of(Example.report("base", "lease"), TEXTS, EVERYTHING);
+        var report = Example.report("base", "lease");
+ var files = ResultFiles.ofRuns(report, TEXTS);
+ files.putAll(ResultFiles.ofPage(report, TEXTS.request(), EVERYTHING));
         PageView stored =
                 read(text(files, "report.json"), of(PageView.of(Example.report("base", "lease"))));
         assertThat(bytes(RenderedFiles.of(stored, "", EVERYTHING)))

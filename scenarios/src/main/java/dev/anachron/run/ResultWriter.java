@@ -3,7 +3,6 @@ package dev.anachron.run;
 import dev.anachron.load.Loaded;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
-import dev.anachron.result.Content;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFiles;
 import dev.anachron.result.ResultFolder;
@@ -12,7 +11,6 @@ import dev.anachron.scenario.Scenario;
 
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Writes a report to the disk as it is, without simulating. */
@@ -29,16 +27,13 @@ public final class ResultWriter {
     public static void write(
             Report report, Loaded loaded, String request, Path folder, Rendering rendering)
             throws CannotWriteException {
-        ResultFolder.write(
-                folder, report.scenario().name(), files(report, loaded, request, rendering));
+        ScenarioTexts texts = texts(loaded, request);
+        ResultFolder.write(folder, report.scenario().name(), ResultFiles.ofRuns(report, texts),
+                () -> ResultFiles.ofPage(report, texts.request(), rendering));
     }
 
-    static SortedMap<String, Content> files(
-            Report report, Loaded loaded, String request, Rendering rendering) {
-        return ResultFiles.of(report, texts(loaded, request), rendering);
-    }
 
-    private static ScenarioTexts texts(Loaded loaded, String request) {
+    static ScenarioTexts texts(Loaded loaded, String request) {
         Map<String, String> variants = new TreeMap<>();
         for (Scenario.Variant variant : loaded.scenario().variants()) {
             variants.put(variant.name(), loaded.variantYaml(variant.name()));

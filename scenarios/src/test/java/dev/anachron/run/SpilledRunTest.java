@@ -1,5 +1,7 @@
 package dev.anachron.run;
 
+import dev.anachron.result.ResultFiles;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Rotation;
@@ -105,7 +107,9 @@ class SpilledRunTest {
                     Runs.watched(Judgement.check(runs)),
                     new Runs.Maker("0", "run"));
             SortedMap<String, byte[]> files = new TreeMap<>();
-            for (var file : ResultWriter.files(report, loaded, "", PAGE).entrySet()) {
+            var written = ResultFiles.ofRuns(report, ResultWriter.texts(loaded, ""));
+ written.putAll(ResultFiles.ofPage(report, "", PAGE));
+ for (var file : written.entrySet()) {
                 files.put(file.getKey(), file.getValue().bytes());
             }
             return files;

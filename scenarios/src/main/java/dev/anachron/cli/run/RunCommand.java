@@ -8,8 +8,6 @@ import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
-import dev.anachron.library.UnknownScenarioException;
-import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.plugin.OwnProtocols;
@@ -122,6 +120,10 @@ public final class RunCommand extends Subcommand {
         Loaded loaded = arguments.load();
         ResultFolder.check(folder(loaded), loaded.scenario().name());
         prepareToDraw();
+        PagePreparation page = new PagePreparation(arguments, loaded.scenario().seed());
+        if (!noReport) {
+            page.start(rendering());
+        }
         Headline headline = arguments.headline(terminal(), !json);
         try (TraceStores stores = stores(loaded)) {
             Report report = Runs.report(
@@ -134,7 +136,7 @@ public final class RunCommand extends Subcommand {
                             command(loaded, arguments.variants),
                             command(loaded, List.of()),
                             OwnProtocols.jars()));
-            return write(report, loaded, headline);
+            return write(report, loaded, noReport ? "" : page.request(), headline);
         }
     }
 
@@ -187,10 +189,9 @@ public final class RunCommand extends Subcommand {
                 + (odds ? " --odds" : "");
     }
 
-    private int write(Report report, Loaded loaded, Headline headline)
-            throws CannotWriteException, UnknownScenarioException, InvalidScenarioException {
+    private int write(Report report, Loaded loaded, String request, Headline headline) throws CannotWriteException {
         Path folder = folder(loaded);
-        String request = noReport ? "" : arguments.request(loaded.scenario().seed());
+        
         // The results come first: drawing the pictures takes longer than finding them.
         Optional<ShortTranscript> summary = json ? Optional.empty() : tell(report);
         headline.works("writing the result");

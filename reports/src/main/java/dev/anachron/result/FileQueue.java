@@ -1,0 +1,60 @@
+package dev.anachron.result;
+
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ForkJoinTask;
+
+/** Makes and writes files on all processors. */
+final class FileQueue {
+    private final Queue<Map.Entry<String, Content>> open;
+    private final FreshFolder folder;
+
+    FileQueue(SortedMap<String, Content> files, FreshFolder folder) {
+        this.open = files.entrySet().stream()
+                .sorted(Comparator.comparingInt(file -> turn(file.getKey())))
+                .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
+        this.folder = folder;
+    }
+
+    /** The page comes first. Its data come last, and occupy one processor while another packs the contact sheet. */
+    private static int turn(String path) {
+        return switch (path) {
+            case ResultFiles.PAGE -> 0;
+            case ResultFiles.PAGE_DATA -> Integer.MAX_VALUE;
+            default -> path.split("/", -1).length;
+        };
+    }
+
+    void write() {
+        IntStream.range(0, Runtime.getRuntime().availableProcessors()).parallel().forEach(unused -> drain());
+    }
+
+    /** Begins on another processor, and returns when these files and the further ones are written. */
+    void writeWhileComposing(Supplier<SortedMap<String, Content>> further) {
+        ForkJoinTask<?> begun = ForkJoinTask.adapt(this::write).fork();
+        try {
+            new FileQueue(further.get(), folder).write();
+            drain();
+        } finally {
+            open.clear();
+        }
+        begun.join();
+    }
+
+    private void drain() {
+        try {
+            for (var file = open.poll(); file != null; file = open.poll()) {
+                folder.put(file.getKey(), file.getValue());
+            }
+        } finally {
+            open.clear(); // after a failure the others stop, too
+        }
+    }
+}
