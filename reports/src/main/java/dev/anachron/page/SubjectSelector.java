@@ -50,6 +50,7 @@ public final class SubjectSelector {
     /** What is wrong with the last action that proves a violation. */
     private static final Map<String, String> CRIES = Map.of(
             "election-safety", "second leader!",
+            "mutual-exclusion", "two at once!",
             "agreement", "another value!",
             "integrity", "changed its mind!",
             "leader-completeness", "lacks it!",
@@ -217,6 +218,9 @@ public final class SubjectSelector {
             does = "executes " + text(applied.command(), applied.content());
         } else if (fact instanceof Fact.Role role && role.leads()) {
             does = "is elected " + role.role() + " of " + role.era() + " " + role.epoch();
+        } else if (fact instanceof Fact.Lease lease && lease.change() == Fact.Lease.Change.GIVEN) {
+            String what = lease.lock().equals(Command.Acquire.ELECTION) ? "the lead" : "the lock";
+            does = lease.client().equals(noted.node()) ? "takes " + what : "gives " + what + " to " + lease.client().name();
         } else if (fact instanceof Fact.Commit commit) {
             does = "has committed entry " + commit.index();
         } else if (fact instanceof Fact.Informed informed && informed.seen() != null) {

@@ -1,5 +1,11 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.player.Numbers;
+
+import java.util.Collections;
+import java.util.stream.IntStream;
+import java.util.List;
+
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.player.Film;
@@ -29,7 +35,7 @@ final class FaultLabels {
     static String name(Film film, Film.Fault fault) {
         return switch (fault.type()) {
             case PAUSE, CRASH -> stopped(film, fault) + " " + state(fault);
-            case PARTITION -> link(film, fault).orElse("network cut");
+            case PARTITION -> link(film, fault).orElse(isOneWay(film, fault) ? "one-way cut" : "network cut");
             case DELAY, SLOWNESS -> or(fault, "slow network");
             case DISK -> or(fault, "disk fault");
             case LOSS -> or(fault, "messages lost");
@@ -72,10 +78,21 @@ final class FaultLabels {
                         : to + " does not hear " + from);
     }
 
-    /** The name with the duration. */
+    /** Whether no party that it keeps from sending is kept from receiving. */
+    static boolean isOneWay(Film film, Film.Fault fault) {
+        return film.interior().grips().stream()
+                .filter(grip -> film.faults().get(grip.fault()).equals(fault))
+                .anyMatch(grip -> Collections.disjoint(parties(grip.from()), parties(grip.to())));
+    }
+
+    private static List<Long> parties(Numbers column) {
+        return IntStream.range(0, column.size()).mapToObj(column::get).toList();
+    }
+
+    /** The name with the duration, unless it has a time of its own. */
     static String text(Film film, Film.Fault fault) {
         long length = fault.untilNanos() - fault.atNanos();
-        return name(film, fault) + (length == 0 ? "" : " for " + span(length));
+        return name(film, fault) + (length == 0 || fault.type() == FaultType.DELAY ? "" : " for " + span(length));
     }
 
     /** {@code 4 s}, {@code 1.5 s}, {@code 14 ms}. */

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.player.Film;
+
 import dev.anachron.base.Command;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -86,6 +88,11 @@ record KeyEvents(PictureSubject subject, List<Claim> claims, List<DrawnOperation
                 .toList();
         boolean all = subject.feats().isEmpty() && cited.size() <= 1 && records.calls().size() <= (cited.isEmpty() ? FEW : Panels.AT_MOST);
         return all ? records.calls() : cited;
+    }
+
+    /** Whether the story tells of the moment at which a fault struck. */
+    boolean tells(Film.Fault fault) {
+        return Stream.<Claim>concat(claims(Step.Fault.class), claims(Step.Processes.class)).anyMatch(one -> one.atNanos() == fault.atNanos());
     }
 
     <C extends Claim> Stream<C> claims(Class<C> kind) {

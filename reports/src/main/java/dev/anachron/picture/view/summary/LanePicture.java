@@ -92,7 +92,7 @@ final class LanePicture {
                 format.step());
         double bottom = lanes.bottom() + format.half() + 6;
         magnify(canvas, strip, new Box(left, top, format.width() - left, bottom - top));
-        strip.draw();
+        strip.draw(keyEvents::tells);
         head(canvas, axis, top, format.narrow());
         StateBars enlarged = new StateBars(records, keyEvents, canvas, axis, lanes, format.half());
         enlarged.draw();
@@ -205,7 +205,7 @@ final class LanePicture {
             }
         });
         if (lanes.isCut() && !narrow) {
-            canvas.text(Styles.BOLD, Anchor.START, 0, lanes.cutY() + 4.5, "network cut");
+            canvas.text(Styles.BOLD, Anchor.START, 0, lanes.cutY() + 4.5, lanes.cuts().stream().allMatch(cut -> FaultLabels.isOneWay(records.film(), cut)) ? "one-way cut" : "network cut");
         }
     }
 

@@ -1,6 +1,9 @@
 package dev.anachron.picture.view.summary;
 
 
+import dev.anachron.picture.model.Box;
+
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -138,6 +141,7 @@ final class MessageArrows {
         canvas.keepClear(line, wrong);
         if (message.lost()) {
             canvas.add(new Mark.Dots(Styles.LOST, Shape.CROSS, 8, List.of(new Position(line.endX(), line.endY()))), "lost");
+            canvas.keepClear(new Box(line.endX(), line.endY(), 0, 0).grown(SHORT, SHORT / 2));
         } else {
             canvas.head(wrong ? Styles.HEAD.and(Styles.WRONG) : Styles.HEAD, line);
         }

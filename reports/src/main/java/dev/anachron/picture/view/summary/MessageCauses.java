@@ -1,5 +1,8 @@
 package dev.anachron.picture.view.summary;
 
+
+import dev.anachron.explain.Path;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -31,6 +34,7 @@ final class MessageCauses {
     private static final int DEPTH = 16;
 
     private final FilmRecords records;
+    private final Trace trace;
     private final List<DrawnMessage> messages = new ArrayList<>();
     private final Map<Integer, DrawnMessage> byInput = new HashMap<>();
     private final Map<Integer, List<DrawnMessage>> byCause = new HashMap<>();
@@ -45,6 +49,7 @@ final class MessageCauses {
     /** Reads the trace once, for the messages that were sent until this moment. */
     MessageCauses(FilmRecords records, Trace trace, long untilNanos) {
         this.records = records;
+        this.trace = trace;
         Map<Long, Sent> sends = new HashMap<>();
         Map<Long, Sent> underWay = new LinkedHashMap<>();
         for (TraceEvent event : trace.events()) {
@@ -96,6 +101,15 @@ final class MessageCauses {
         return byCause.getOrDefault(input, List.of());
     }
 
+    /** The first of the messages that a claim counts as refused. */
+    Optional<DrawnMessage> firstRefused(Path.Refused refused) {
+        return trace.reasons().stream()
+                .filter(reason -> reason.atNanos() == refused.atNanos() && refused.by().contains(reason.node()))
+                .flatMap(reason -> delivery(reason.cause()).stream())
+                .filter(message -> message.type().equals(refused.type()))
+                .findFirst();
+    }
+
     /** The operation that the handler of a fact answered. */
     Optional<DrawnOperation> operation(Noted noted) {
         return records.call(answered.getOrDefault(noted.cause(), FilmRecords.NONE));
@@ -135,6 +149,11 @@ final class MessageCauses {
         return chain;
     }
 
+    /** The request that led to the answer. */
+    Optional<DrawnMessage> lastAttempt(DrawnOperation call) {
+        return chain(call).stream().filter(one -> one.from() == call.client()).findFirst();
+    }
+
     /** The messages that led to the end of an operation, and those that its requests led to until then. */
     List<DrawnMessage> of(DrawnOperation call) {
         long untilNanos = answer(call).map(DrawnMessage::sentNanos).orElse(call.returnedNanos());
@@ -147,7 +166,7 @@ final class MessageCauses {
                 }
             }
         }
-        effects.removeIf(one -> isBetweenNodes(one) && !one.lost() && one.endedNanos() > untilNanos);
+        effects.removeIf(one -> (call.ok() || isBetweenNodes(one)) && !one.lost() && one.endedNanos() > untilNanos);
         return Stream.concat(rounds(chain(call), untilNanos).stream(), effects.stream()).distinct().toList();
     }
 

@@ -1,5 +1,10 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.explain.Step;
+
+import dev.anachron.spi.Fact;
+import java.util.Optional;
+
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,13 +35,23 @@ record MissingCopy(int party, Change change, long atNanos, boolean logged) {
                 : nanos <= atNanos && atNanos - nanos <= Moment.LONG_NANOS;
     }
 
-    /** {@code 7 comes 16 ms later}, if the node ever has that version. */
-    String note(FilmRecords records, String key) {
+    /** Where a cache took its answer from, or else {@code 7 comes 16 ms later}; empty if neither is known. */
+    String note(FilmRecords records, KeyEvents keyEvents) {
         String name = Captions.name(change);
-        return records.held(party, key, atNanos, Long.MAX_VALUE).stream()
-                .filter(held -> held.version().equals(change.version()))
+        return source(keyEvents)
+                .or(() -> records.held(party, keyEvents.key(), atNanos, Long.MAX_VALUE).stream()
+                        .filter(held -> held.version().equals(change.version()))
+                        .findFirst()
+                        .map(held -> (logged ? "executes " + name + " only " : name + " comes ") + FaultLabels.span(held.fromNanos() - atNanos) + " later"))
+                .orElse("");
+    }
+
+    private static Optional<String> source(KeyEvents keyEvents) {
+        return keyEvents.claims(Step.Answered.class)
+                .filter(answer -> keyEvents.claims(Copy.Behind.class).findAny().isEmpty())
+                .flatMap(answer -> Stream.ofNullable(answer.served()))
+                .filter(served -> !served.how().equals(Fact.Served.OWN_COPY))
                 .findFirst()
-                .map(held -> (logged ? "executes " + name + " only " : name + " comes ") + FaultLabels.span(held.fromNanos() - atNanos) + " later")
-                .orElse(text());
+                .map(served -> "uses " + served.how().prose());
     }
 }

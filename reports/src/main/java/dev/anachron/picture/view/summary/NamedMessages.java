@@ -38,6 +38,8 @@ record NamedMessages(KeyEvents keyEvents) {
             return some.to().stream()
                     .flatMap(receiver -> first(some, receiver).stream())
                     .map(message -> new Named(message, name(message), fate(message, some.end())));
+        } else if (claim instanceof Path.Refused refused) {
+            return keyEvents.messages().firstRefused(refused).stream().map(message -> new Named(message, name(message), "is refused"));
         } else if (claim instanceof Step.Disturbed disturbed) {
             return delivery(disturbed.message())
                     .map(message -> new Named(message, name(message), fate(message, disturbed.message().disturbance())));

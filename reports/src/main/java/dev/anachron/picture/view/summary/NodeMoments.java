@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.explain.Path;
+
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 import java.util.LinkedHashSet;
@@ -92,6 +94,9 @@ final class NodeMoments {
             return;
         }
         String cry = keyEvents.subject().kind().cry();
+        if (loss.isEmpty() && !moments.isEmpty() && keyEvents.claims(Copy.ElectedWithout.class).findAny().isPresent()) {
+            loss = Optional.of(moments.remove(moments.size() - 1));
+        }
         long endNanos = records.film().endNanos();
         moments.add(loss.map(one -> new Moment(one.from(), one.to(), Weight.PROOF, one.caption() + ":", cry))
                 .orElse(new Moment(endNanos, endNanos, Weight.PROOF, new Captions(records, keyEvents).lost(write), cry)));
@@ -111,9 +116,7 @@ final class NodeMoments {
     }
 
     private void addMessages(Claim claim) {
-        List<Named> all = new NamedMessages(keyEvents).of(claim)
-                .filter(one -> named.stream().noneMatch(other -> other.message().equals(one.message())))
-                .toList();
+        List<Named> all = new NamedMessages(keyEvents).of(claim).toList();
         if (all.isEmpty()) {
             return;
         }
@@ -125,6 +128,10 @@ final class NodeMoments {
         if (claim instanceof Copy.Merged merged) {
             String caption = to + " merges " + from + "’s copy, which still has " + Captions.brief(merged.item().text());
             moments.add(act(merged.atNanos(), message.input(), caption));
+            return;
+        }
+        if (claim instanceof Path.Refused) {
+            moments.add(new Moment(message.endedNanos(), message.endedNanos(), Weight.MESSAGE, to + " refuses the " + first.name(), ""));
             return;
         }
         boolean slow = message.came() && message.nanos() > Moment.LONG_NANOS;

@@ -104,11 +104,19 @@ final class Panels {
             return List.of(new Moment(from, to, weight, captions.of(call), place, cry, who));
         }
         long answer = flightNanos(keyEvents.messages().answer(call));
-        Moment end = new Moment(to - answer, call.locks() ? to + answer : to, weight, captions.of(call), captions.place(call), cry, who);
+        if (call.locks()) {
+            return List.of(new Moment(to - answer, to + answer, weight, captions.of(call), cry));
+        }
+        Optional<Long> retry = keyEvents.messages().lastAttempt(call).map(DrawnMessage::sentNanos).filter(sent -> to - sent <= Moment.LONG_NANOS);
+        Moment end = new Moment(retry.orElse(to - answer), to, call.ok() || wrong ? weight : Weight.EXTRA, captions.of(call), captions.place(call), cry, who);
         long request = flightNanos(keyEvents.messages().requests(call).stream().findFirst());
         Moment start = new Moment(from, from + request + NEAR, Weight.STEP, captions.asking(call), "");
-        boolean endsAfterError = keyEvents.wrong().filter(one -> one.returnedNanos() < to).isPresent();
-        return call.locks() ? List.of(end) : endsAfterError && weight != Weight.PROOF ? List.of(start) : List.of(start, end);
+        if (weight != Weight.PROOF && keyEvents.wrong().filter(one -> one.returnedNanos() < to).isPresent()) {
+            return List.of(start);
+        }
+        // Earlier attempts matter only if the story tells of that time.
+        boolean told = keyEvents.claims().stream().anyMatch(claim -> claim.atNanos() >= from && claim.atNanos() < end.from());
+        return retry.isPresent() && !told ? List.of(end) : List.of(start, end);
     }
 
     /** Whether its messages travel for most of its time, and the story has no other step meanwhile. */

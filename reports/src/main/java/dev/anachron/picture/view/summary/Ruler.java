@@ -51,6 +51,8 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
 
     /** Draws faults above everything else, with as many names as there is space for. */
     void drawFaults(List<Film.Fault> faults) {
+        // Names that stand side by side would read as one.
+        String bullet = faults.size() > 1 ? "· " : "";
         for (Film.Fault fault : faults) {
             drawFault(fault, FAULT_Y);
             canvas.label(
@@ -59,8 +61,7 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
                     (x(fault.atNanos()) + x(fault.untilNanos())) / 2,
                     10.5,
                     Label.Reach.sideways(NAME_REACH),
-                    FaultLabels.text(film, fault),
-                    FaultLabels.name(film, fault),
+                    bullet + FaultLabels.text(film, fault), bullet + FaultLabels.name(film, fault),
                     "");
         }
     }

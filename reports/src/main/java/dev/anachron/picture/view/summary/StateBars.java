@@ -1,5 +1,12 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.picture.view.chart.TitleWords;
+
+import dev.anachron.explain.Step;
+
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
 
 import dev.anachron.explain.Copy;
 
@@ -94,6 +101,7 @@ final class StateBars {
                 drawBars(panel, party);
                 drawTransactions(panel, party);
                 drawStops(panel, party);
+                drawRestarts(panel, party);
                 drawGivingUp(panel, party);
             }
         }
@@ -105,10 +113,9 @@ final class StateBars {
         for (Film.Fault fault : lanes.cuts()) {
             if (acts(fault, one.fromNanos(), one.toNanos())) {
                 double from = axis.x(panel, fault.atNanos());
-                Ruler.drawStripes(
-                        canvas,
-                        Segment.level(from, axis.x(panel, fault.untilNanos()), lanes.cutY()),
-                        "");
+                double to = axis.x(panel, fault.untilNanos());
+                Ruler.drawStripes(canvas, Segment.level(from, to, lanes.cutY()), "");
+                canvas.keepClear(new Box(from, lanes.cutY(), to - from, 0).grown(0, 4));
             }
         }
     }
@@ -149,6 +156,19 @@ final class StateBars {
                 }
             }
         }
+    }
+
+    /** Marks the crashes of the story that are too short for stripes. */
+    private void drawRestarts(int panel, int party) {
+        keyEvents.claims(Step.Processes.class)
+                .filter(one -> one.change() == ProcessChanged.Change.CRASHED && axis.panel(one.atNanos()) == panel)
+                .filter(one -> one.nodes().contains(new NodeId(records.name(party))))
+                .filter(one -> !isStopped(party, one.atNanos(), one.atNanos() + 1))
+                .forEach(one -> {
+                    double x = axis.x(panel, one.atNanos());
+                    Ruler.drawStripes(canvas, Segment.level(x - half, x + half, lanes.of(party)), "");
+                    canvas.label(Styles.NOTE, Anchor.MIDDLE, x, lanes.of(party) - half, Label.Reach.NEARBY, "crash", "");
+                });
     }
 
     /** Writes on a client's line that it got no answer. */
@@ -280,7 +300,7 @@ final class StateBars {
         // for its holder.
         boolean ofLock = !keyEvents.calls().isEmpty()
                 && keyEvents.calls().stream().allMatch(DrawnOperation::locks)
-                && keyEvents.subject().feats().isEmpty();
+                && keyEvents.subject().feats().stream().allMatch(one -> records.isClient(records.party(one.node())));
         for (Film.Reign reign : ofLock ? List.<Film.Reign>of() : records.film().reigns()) {
             if (reign.party() == party && reign.fromNanos() <= at && reign.toNanos() > at) {
                 return new State(
@@ -365,7 +385,7 @@ final class StateBars {
     private String late(int party, long fromNanos, long toNanos) {
         return missing(party)
                 .filter(copy -> fromNanos < copy.atNanos() && copy.atNanos() <= toNanos)
-                .map(copy -> copy.note(records, keyEvents.key()))
+                .map(copy -> copy.note(records, keyEvents))
                 .orElse("");
     }
 
@@ -410,7 +430,7 @@ final class StateBars {
                     List.of(
                             lock ? "believes it has the lock" : "believes it leads",
                             lock ? "lock is over" : "");
-                default -> List.of(state.lack());
+                default -> List.of(TitleWords.joined(state.lack(), "; ", late), state.lack());
             };
         }
         String has = "has " + value;

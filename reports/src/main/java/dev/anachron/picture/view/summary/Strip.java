@@ -1,5 +1,8 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.player.Film;
+import java.util.function.Predicate;
+
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.model.Anchor;
@@ -90,8 +93,9 @@ final class Strip {
         return FIRST + TALL;
     }
 
-    void draw() {
-        ruler.drawFaults(records.film().faults());
+    /** The faults of the story come first, since there may be no room for the names of all. */
+    void draw(Predicate<Film.Fault> told) {
+        ruler.drawFaults(records.film().faults().stream().sorted(Comparator.comparing(fault -> !told.test(fault))).toList());
         drawAnswers(bottom());
         ruler.drawAxis(bottom() + 14);
         canvas.label(
