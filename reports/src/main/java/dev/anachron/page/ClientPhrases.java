@@ -60,7 +60,11 @@ final class ClientPhrases {
         clients.add(one -> one.levels().writes(), level -> level.text() + " writes");
         clients.add(one -> one.rules().guarantee(), guarantee -> guarantee == Guarantee.NONE ? "no session guarantee" : "the " + Spelling.of(guarantee) + " guarantee");
         clients.add(one -> one.policy().name(), policy -> policy + " routing");
-        clients.add(one -> one.rules().whenBehind(), next -> "‘" + Spelling.of(next) + "’ asked when a replica lags");
+        clients.add(one -> one.rules().whenBehind(), next -> switch (next) {
+            case ANOTHER -> "fallback to another replica";
+            case LEADER -> "fallback to the leader";
+            case LEADER_FOR_GOOD -> "lasting fallback to the leader";
+        });
         clients.add(one -> one.rules().markers(), markers -> "session markers ‘" + spaced(Spelling.of(markers)) + "’");
         clients.add(one -> one.rules().optimisticNanos(), nanos -> nanos == 0 ? "no memory of own writes" : "own writes remembered " + time(nanos));
         if (sameNodes) {

@@ -20,7 +20,7 @@ final class ComparisonSentences {
     
 
     private static final int NAMES_AT_MOST = 3;
-    private static final int LONGEST_SET_UP = 48;
+    private static final int LONGEST_SET_UP = 56;
 
     /** The numbers that may tell variants apart whose results are the same. */
     private static final List<String> COSTS = List.of(

@@ -155,7 +155,8 @@ final class DerivedAnswer {
         return Stream.of(
                         new Part(where, ""),
                         new Part(where.isEmpty() ? opening(what) : what, mark.wrong() ? "wrong" : ""),
-                        new Part(why + "." + (second.isEmpty() ? "" : " " + Texts.sentence(second)), ""))
+                        new Part(why + ".", ""),
+new Part(second.isEmpty() ? "" : " " + Texts.sentence(second), "second"))
                 .filter(part -> !part.text().isEmpty())
                 .toList();
     }

@@ -50,6 +50,7 @@ final class PromiseSentences {
             case "leader-completeness" -> "a leader lacked a committed entry";
             case "constant-total" -> "the accounts did not add up to their total";
             case "no-overdraft" -> "an account was overdrawn";
+            case "cursor-stability" -> "an update was lost";
             case "no-exceptions" -> "a node threw an exception";
             default -> named(promise) + " was broken";
         };

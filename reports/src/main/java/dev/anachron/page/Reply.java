@@ -35,7 +35,7 @@ public record Reply(String word, List<Part> parts, String more) {
     /**
      * A piece of a sentence.
      *
-     * @param role {@code wrong} for the extent of an error, otherwise empty
+     * @param role {@code wrong} for the extent of an error, {@code second} for a derived second sentence, otherwise empty
      */
     public record Part(String text, String role) {}
 

@@ -36,10 +36,11 @@ class ReplyTest {
             new Words("."));
 
     @Test
-    void withoutAnAuthorTheMarksAnswer() {
+    void withoutAnAuthorTheStoryAnswers() {
         assertThat(SampleReport.PAGE.answer())
-                .isEqualTo(
-                        "161 old answers in ‘local’ and ‘lease-drift’;" + " none in ‘read-index’.");
+                .startsWith("In ‘local’, c1 read ")
+.contains(", because ")
+.endsWith("161 reads returned an old value, against none in ‘read-index’ and 161 in ‘lease-drift’.");
         assertThat(SampleReport.PAGE.subject().name()).isEqualTo("stale-reads");
     }
 
@@ -61,7 +62,7 @@ class ReplyTest {
                 .isEqualTo("Yes. n1 told c1 an old value 161 times.");
         assertThat(reply(with(report, 0, unmet(report.variants().get(0))), CAUSE, REMEDY)
                         .text())
-                .startsWith("Yes. 161 old answers in ‘local’");
+                .startsWith("Yes. In ‘local’, c1 read");
     }
 
     @Test
@@ -69,7 +70,7 @@ class ReplyTest {
         Report report = SampleReport.report();
         Report alone = new Report(
                 report.scenario(), 7, "", "", List.of(report.variants().get(1)));
-        assertThat(reply(alone, CAUSE, REMEDY).text()).isEqualTo("0 old answers.");
+        assertThat(reply(alone, CAUSE, REMEDY).text()).startsWith("No read returned an old value, despite the partition");
     }
 
     @Test
@@ -77,7 +78,7 @@ class ReplyTest {
         Judged deaf = measured("cannot-hear", 1, 4990.653);
         Judged mute = measured("cannot-speak", 2, 9.946);
         assertThat(PageView.of(SampleRuns.report(deaf, mute)).answer())
-                .isEqualTo("1 election won in ‘cannot-hear’; 2 elections won in ‘cannot-speak’.");
+                .contains("‘cannot-hear’", "‘cannot-speak’", "2 elections were won");
     }
 
     private static Judged measured(String name, double elections, double unavailable) {

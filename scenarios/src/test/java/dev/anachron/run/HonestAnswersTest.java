@@ -42,19 +42,19 @@ class HonestAnswersTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            sentinel-split     | 27 lost writes. c1 write x=2801 was acknowledged
-            read-committed-bank | The total rose by 29 and an update was lost.
-            election-cut       | Two clients believed that they led. c2 leads from 2.939 s; c1 hears only at 5.037 s that it does not.
+            sentinel-split     | In the whole run, 27 acknowledged writes were lost.
+            read-committed-bank | the total of all accounts rose by 29 and an update was lost.
+            election-cut       | Two clients believed that they led: c2 took over at 2.939 s, and c1 heard only at 5.037 s that its session had ended.
             variant-after-noun | Readers got 0 old values.
             """)
     void theAnswerIsWhatHappened(String name, String answer) throws Exception {
-        assertThat(answer(own(name))).startsWith(answer);
+        assertThat(answer(own(name))).contains(answer);
     }
 
     @Test
     void aKeptPromiseDoesNotHideGraveHarm() throws Exception {
         assertThat(answer(own("sentinel-split"), "expect={ linearizable: holds }"))
-                .isEqualTo("Linearizable, but 27 lost writes.");
+                .endsWith("the store answered like a single copy, but 27 acknowledged writes were lost.");
     }
 
     @Test
@@ -66,9 +66,9 @@ class HonestAnswersTest {
                 clients: [ { name: c1, workload: register, timeout: 5s } ]
                 """);
         assertThat(answer(quiet, "faults=[{ at: 500ms, for: 2s, pause: db }]"))
-                .isEqualTo("2.0 s without an answer.");
+                .contains("got no answer for 2");
         assertThat(answer(quiet, "faults=[{ at: 500ms, for: 2s, pause: c1 }]"))
-                .isEqualTo("Linearizable.");
+                .isEqualTo("The store answered like a single copy, despite the pause of c1.");
     }
 
     @ParameterizedTest(name = "{0}, {1}")

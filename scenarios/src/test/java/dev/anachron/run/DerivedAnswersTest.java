@@ -1,0 +1,102 @@
+package dev.anachron.run;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.anachron.load.knob.Knob;
+import java.util.List;
+import dev.anachron.load.Overrides;
+import dev.anachron.page.PageView;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.engine.Simulation;
+import org.junit.jupiter.api.Test;
+import dev.anachron.browser.Workbench;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.browser.Request;
+import dev.anachron.page.Distinction;
+import dev.anachron.load.Source;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.report.Report;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+
+/** The first screen of a scenario without an author's text says what happened and why, in words. */
+@Tag("slow")
+class DerivedAnswersTest {
+
+    private static final Path OWN = Path.of("src/test/resources/dev/anachron/answers");
+
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            deadlock    |                                | .*abort.*, because .*wait.*
+            deadlock    | expect={}                      | .*abort.*, because .*wait.*
+            geo-ryw     |                                | mia .*, because .*au.*400 ms.*
+            skewed-lww  |                                | With n1's clock 500 ms ahead, .*, because .*clock.* With exact clocks, no read .*
+            slow-tail   |                                | With R=1 and W=3, .*, because .*n3.*94.7 ms, against 18.7 ms with R=2 and W=2.
+            two-of-five |                                | .*no answer for 3.2.*, because .*majority.*
+            two-of-five | expect={}                      | .*no answer for 3.2.*, because .*majority.*
+            two-of-five | expect={ linearizable: holds } | The store answered like a single copy, despite .*no answer for 3.2.*
+            """)
+    void theAnswerNamesTheCauseInTwoSentences(String name, @Nullable String set, String pattern) throws Exception {
+        String answer = new ReportSummary(set == null ? report(name) : report(name, set)).answer().text();
+
+        assertThat(answer).matches(pattern);
+        assertThat(answer.split("\\. ", -1)).hasSizeLessThanOrEqualTo(2);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            cluster.settings.isolation: read-committed | serializable isolation  | read committed
+            cluster.settings.deadlock-timeout: 50ms    | deadlock timeout 100 ms | deadlock timeout 50 ms
+            faults: [{ at: 500ms, crash: n1 }]         | no faults               | the crash of n1
+            clients.bob.retry: 30ms                    | a retry after 20 ms for bob | a retry after 30 ms for bob
+            """)
+    void bothCardsNameWhatDiffers(String change, String base, String variant) throws Exception {
+        Report report = report("deadlock", "variants={ other: { " + change + " } }");
+
+        assertThat(report.variants()).extracting(one -> Distinction.of(one, report).text()).containsExactly(base, variant);
+    }
+
+    @Test
+    void anExpectedNumberIsNoFailure() throws Exception {
+        assertThat(page("deadlock"))
+                .contains("<h3>What happened</h3>", "1 attempt at a transaction was aborted.", "aborted attempts: at least 1")
+                .doesNotContain("Why it broke", "aborts &lt; 1", "(aborts)");
+    }
+
+    @Test
+    void captionsStayWordsAfterAKnob() throws Exception {
+        assertThat(page("skewed-lww", "network.latency=6ms")).contains("With exact clocks.").doesNotContain("With cluster.");
+    }
+
+    @Test
+    void thePictureIsOfTheVariantThatTheAnswerTells() throws Exception {
+        PageView page = PageView.of(report("geo-ryw", "expect={ latency.write.p50: '< 9s' }", "variants={ sync: { cluster.settings.replication: sync } }"));
+
+        assertThat(page.answer()).startsWith("With sync replication, ");
+        assertThat(page.shown().row().name()).isEqualTo("sync");
+    }
+
+    @Test
+    void knobsAreThoseOfTheScenariosProtocol() throws Exception {
+        assertThat(ScenarioLoader.knobs(source("geo-ryw"), Overrides.NONE))
+                .extracting(Knob::label)
+                .containsExactly("How writes are replicated", "Latency of the network");
+    }
+
+    private static Source source(String name) throws IOException {
+        return new Source(name, Files.readString(OWN.resolve(name + ".yaml")));
+    }
+
+    private static String page(String name, String... sets) throws Exception {
+        Request request = new Request(source(name).text(), "", "", List.of(sets), null, List.of());
+        return new Workbench(Workbench.EVENTS_AT_MOST).page(request).html();
+    }
+
+    private static Report report(String name, String... sets) throws Exception {
+        Scenario scenario = ScenarioLoader.load(source(name), new Overrides(List.of(sets), null, List.of())).scenario();
+        return Runs.report(scenario, Simulation::run, Progress.NONE, judged -> judged, new Runs.Maker("", ""));
+    }
+}
