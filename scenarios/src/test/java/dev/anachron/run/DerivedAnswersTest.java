@@ -1,5 +1,8 @@
 package dev.anachron.run;
 
+import org.jspecify.annotations.Nullable;
+import dev.anachron.page.ReportSummary;
+
 import org.junit.jupiter.params.provider.CsvSource;
 import java.nio.file.Files;
 import java.io.IOException;
