@@ -107,6 +107,13 @@ class SiteTest {
                 .contains("<a href=\"index.html\">All scenarios</a>");
     }
 
+    @Test
+    void theHeadingCountsTheLessonsThatTheSiteHas() throws IOException {
+        Path site = folder.resolve("site");
+        site(site, "monotonic-reads", "gc-pause-lock", scenario("own"));
+        assertThat(site.resolve("index.html")).content().contains("<h1>Consistency in 2 lessons</h1>");
+    }
+
     /** The file of a scenario that takes no time. */
     private String scenario(String name) throws IOException {
         String yaml = "name: " + name

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.explain.CoordinationClaim;
+
 import dev.anachron.player.Film;
 
 import dev.anachron.base.Command;
@@ -57,6 +59,8 @@ record KeyEvents(PictureSubject subject, List<Claim> claims, List<DrawnOperation
             return Stream.of(belated.operation(), belated.newer());
         } else if (claim instanceof Conclusion.SharedLock shared) {
             return Stream.ofNullable(shared.update()).flatMap(update -> Stream.of(update.lost(), update.by()));
+        } else if (claim instanceof CoordinationClaim.OldCopy old) {
+            return Stream.of(old.operation(), old.write());
         } else if (claim instanceof Copy.Made made) {
             return Stream.ofNullable(made.change().operation());
         } else if (claim instanceof Copy.Replaced replaced) {

@@ -76,13 +76,13 @@ final class MessageArrows {
                 }
             }
         }
-        Set<String> labels = new HashSet<>();
+        Set<List<Object>> labels = new HashSet<>();
         for (Named named : ofNodes.named) {
             DrawnMessage message = named.message();
             DrawnOperation call = ofClients.get(message);
             if (isOpen(message)) {
                 Segment line = draw(message, Styles.MESSAGE, call != null && isWrong(message, call));
-                if (labels.add(message.from() + named.name() + message.fate())) {
+                if (labels.add(List.of(message.from(), axis.panel(message.sentNanos()), named.name(), message.fate()))) {
                     label(named, line);
                 }
             }

@@ -1,5 +1,8 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.explain.GeneralsClaim;
+import dev.anachron.base.OralMessage;
+
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.trace.Disturbance;
@@ -52,7 +55,11 @@ record NamedMessages(KeyEvents keyEvents) {
         } else if (claim instanceof Step.Stated stated && stated.noted().fact() instanceof Fact.Voted vote) {
             return keyEvents.messages().sentBy(stated.noted().cause()).stream()
                     .filter(message -> message.sent().to().equals(vote.candidate()))
-                    .map(message -> new Named(message, "vote for " + vote.candidate().name(), ""));
+                    .map(message -> new Named(message, "its vote", ""));
+        } else if (claim instanceof GeneralsClaim.Passed passed) {
+            return keyEvents.messages().sentBetween(passed.atNanos(), Long.MAX_VALUE)
+                    .filter(message -> passed.orders().contains(message.sent()))
+                    .map(message -> new Named(message, ((OralMessage) message.sent().message()).plan().text(), ""));
         }
         return Stream.empty();
     }

@@ -41,6 +41,7 @@ final class NodeMoments {
             addLoss();
         }
         addFeats();
+        keyEvents.claims().forEach(this::addAction);
         keyEvents.claims().forEach(this::addMessages);
         keyEvents.claims(Step.Processes.class).forEach(this::addStop);
     }
@@ -62,6 +63,10 @@ final class NodeMoments {
         causes.addAll(round);
         long from = round.stream().mapToLong(DrawnMessage::sentNanos).min().orElse(atNanos);
         return new Moment(from, atNanos + (atNanos - from) / 2, Weight.DECISION, caption, "");
+    }
+
+    private void addAction(Claim claim) {
+        NodeAction.of(claim).ifPresent(action -> moments.add(act(claim.atNanos(), action.cause(), names(List.of(action.party())) + " " + action.does())));
     }
 
     private void addElection(Noted noted) {
@@ -135,9 +140,10 @@ final class NodeMoments {
             return;
         }
         boolean slow = message.came() && message.nanos() > Moment.LONG_NANOS;
-        String caption = first.fate().isEmpty() ? from + " sends its " + first.name() : from + "’s " + first.label();
-        moments.add(new Moment(message.sentNanos(), message.sentNanos(), Weight.MESSAGE, caption, ""));
-        if (slow) {
+        String caption = first.fate().isEmpty() ? from + " sends " + first.name() + " to " + to : from + "’s " + first.label();
+        long endNanos = message.came() && !slow && first.fate().isEmpty() ? message.endedNanos() : message.sentNanos();
+        moments.add(new Moment(message.sentNanos(), endNanos, Weight.MESSAGE, caption, ""));
+        if (slow && !first.fate().isEmpty()) {
             String arrival = to + " gets the " + first.name() + " after " + FaultLabels.span(message.nanos());
             moments.add(new Moment(message.endedNanos(), message.endedNanos(), claim instanceof Step ? Weight.MESSAGE : Weight.EXTRA, arrival, ""));
         }

@@ -1,0 +1,42 @@
+package dev.anachron.picture.view.summary;
+
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.Optional;
+import dev.anachron.trace.TraceEvent;
+
+import dev.anachron.explain.Step;
+import dev.anachron.explain.Claim;
+import dev.anachron.spi.Fact;
+
+/**
+ * A step of one party that gets a panel.
+ *
+ * @param cause the input that it was handling, if the claim names it
+ * @param does the caption after its name
+ */
+record NodeAction(NodeId party, int cause, String does) {
+    static Optional<NodeAction> of(Claim claim) {
+        if (claim instanceof CoordinationClaim.WrongRelease release) {
+            return of(release.ended(), "takes a release with the wrong token");
+        } else if (claim instanceof CoordinationClaim.EndedEarly early) {
+            return of(early.end(), "ends a session too early");
+        } else if (claim instanceof CoordinationClaim.Fetched fetched) {
+            return of(fetched.answer(), "fetches the value " + (fetched.watch() ? "with" : "without") + " a watch");
+        } else if (claim instanceof CoordinationClaim.Connected connected) {
+            return of(connected.client(), "connects to " + connected.server().name());
+        } else if (claim instanceof Step.Stated stated && stated.noted().fact() instanceof Fact.SessionEnds end) {
+            return of(stated.noted(), "ends a session after " + FaultLabels.span(end.silentNanos()) + " of silence");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<NodeAction> of(Noted noted, String does) {
+        return Optional.of(new NodeAction(noted.node(), noted.cause(), does));
+    }
+
+    private static Optional<NodeAction> of(NodeId party, String does) {
+        return Optional.of(new NodeAction(party, TraceEvent.NO_INPUT, does));
+    }
+}
