@@ -31,10 +31,7 @@ SHORT_LOCK,
 /** A read by a condition locks only the objects that it found. */
 FOUND_LOCKS,
 READ_LOCK,
-WRITE_LOCK;
-
-/** Whether locks stay until the transaction ends. */
-public boolean keepsLocks() { return this == FOUND_LOCKS || this == READ_LOCK || this == WRITE_LOCK; }
+WRITE_LOCK
 }
 
 /** The transaction compared the sum of its values with a bound. */
