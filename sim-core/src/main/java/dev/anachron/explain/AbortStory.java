@@ -39,6 +39,7 @@ List<JournalEntry> aborts = steps.run.trace().journal().stream().filter(entry ->
 if (aborts.isEmpty()) { return false; }
 List<JournalEntry> alike = Collections.max(aborts.stream().collect(Collectors.groupingBy(AbortStory::ground, LinkedHashMap::new, Collectors.toList())).values(), Comparator.comparingInt(List::size));
 tell(steps.index.attempt(alike.get(0)));
+steps.lastsUntil(alike.get(0).atNanos());
 if (aborts.size() > 1 && steps.index.covers(SimTime.NEVER)) {
 steps.conclude(at -> new AbortCount(at, steps.took(alike.get(0)), alike.size(), aborts.size()));
 }

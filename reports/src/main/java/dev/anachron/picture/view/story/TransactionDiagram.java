@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.picture.model.Shape;
+
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.explain.Claim;
