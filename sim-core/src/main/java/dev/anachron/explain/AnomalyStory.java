@@ -123,6 +123,7 @@ misses.stream().max(Comparator.comparing(this::isSkewed)
 .thenComparing(edge -> index.attempt(edge.from()).writes().findAny().isPresent())
 .thenComparingInt(edge -> commit(edge.from()).index())).ifPresent(edge -> tellMiss(edge, cycle));
 offerContext(cycle, members);
+if (members.size() == 2) { members.forEach(one -> steps.tellEnd(one.operation)); }
 steps.conclude(at -> new NoSerialOrder(at, cycle.stream().map(edge -> new Dependency(edge.kind(), steps.took(edge.from()), steps.took(edge.to()))).toList()));
 return true;
 }

@@ -81,7 +81,7 @@ Aborted step = (Aborted) abort.step();
 return switch (step.ground()) {
 case DEADLOCK -> "it was in a deadlock";
 case CHANGED -> others(abort) + " had committed a change of " + step.key() + " that was not in " + abort.who().name() + "'s snapshot";
-case DANGEROUS -> "it had missed a write of " + others(abort) + ", and a second missed write next to this one could have closed a cycle";
+case DANGEROUS -> "it had missed a write of " + others(abort) + ", and the database had found a chain of two missed writes, which may be part of a cycle";
 case LOCKED -> "another transaction had locked an object that its commit needed";
 case TIME_OUT -> "its time-out ended" + (step.awaited().isEmpty() ? " before it got a timestamp" : step.awaited().equals(List.of(abort.entry().node())) ? " before it got the lock" : " before it had an answer from " + NodeId.list(step.awaited()));
 case FORGOTTEN -> "a participant no longer had its earlier statements";

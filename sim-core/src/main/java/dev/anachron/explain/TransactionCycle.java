@@ -24,7 +24,10 @@ record Edge(Dependency.Kind kind, JournalEntry from, JournalEntry to) {}
 static List<Edge> inOrder(List<TransactionAttempt> all) {
 List<Edge> edges = new ArrayList<>();
 for (int i = 0; i < all.size(); i++) { edge(all.get(i), all.get((i + 1) % all.size())).ifPresent(edges::add); }
-return edges.size() == all.size() ? edges : List.of();
+if (edges.isEmpty() || edges.size() < all.size()) { return List.of(); }
+// It begins with its earliest step, so that all verdicts about it have the same story.
+int first = edges.indexOf(edges.stream().min(Comparator.comparingInt(edge -> edge.from().index())).orElseThrow());
+return Stream.concat(edges.stream().skip(first), edges.stream().limit(first)).toList();
 }
 
 /** The shortest cycle through one of the first transactions, best without real time; empty if there is none. */

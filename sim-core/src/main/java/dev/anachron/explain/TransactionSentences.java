@@ -50,7 +50,7 @@ TransactionSentences(Notation say) { this.say = say; this.steps = new JournalSen
 String of(TransactionClaim claim) {
 if (claim instanceof Took took) { return steps.of(took) + ".";
 } else if (claim instanceof Reported step) { return steps.who(step) + " " + ((Fact.Progress) step.noted().fact()).what().text() + ".";
-} else if (claim instanceof Retried retry) { return steps.who(retry) + " began again" + (retry.aborts() > 1 ? ", after " + retry.aborts() + " aborts." : ".");
+} else if (claim instanceof Retried retry) { return steps.who(retry) + " began again, after " + Counts.of(retry.aborts(), "abort") + ".";
 } else if (claim instanceof GaveUp end) { return say.name(end.operation().client()) + " gave up on " + end.who().name() + (end.aborts() > 1 ? ", after " + end.aborts() + " aborts." : ".");
 } else if (claim instanceof Undelivered lost) { return Notation.capitalised(undelivered(lost)) + "."; }
 return conclusion(claim) + ".";
@@ -58,7 +58,7 @@ return conclusion(claim) + ".";
 
 private String conclusion(TransactionClaim claim) {
 if (claim instanceof NoSerialOrder order) { return "So no serial order fits: " + dependencies(order);
-} else if (claim instanceof Missed missed) { return missed.read().who().name() + " missed " + JournalSentences.write(missed.write()) + ": " + rule(missed);
+} else if (claim instanceof Missed missed) { return Notation.capitalised(rule(missed));
 } else if (claim instanceof SkewedSnapshot skew) { return "The snapshot was taken after that commit, but " + clocks(skew);
 } else if (claim instanceof SplitSnapshot split) { return split(split);
 } else if (claim instanceof Unchecked passed) { return passed.commit().who().name() + " could commit, since " + validation(passed);
@@ -73,7 +73,7 @@ return "The run had " + Counts.grouped(count.total(), "abort") + ", " + (count.a
 + switch (((Aborted) count.example().step()).ground()) {
 case DEADLOCK -> " to end a deadlock";
 case TIME_OUT -> " after a time-out";
-default -> " for this kind of reason";
+default -> " for the same kind of reason";
 };
 }
 
@@ -138,7 +138,7 @@ default -> "the database did not check for changes since the snapshot";
 }
 
 String dirty(DirtyRead dirty) {
-return steps.who(dirty.read()) + " read " + JournalSentences.write(dirty.write()) + (dirty.replaced() ? ", which was not its last one of that object" : ", from an attempt that never committed");
+return steps.who(dirty.read()) + " read " + JournalSentences.write(dirty.write()) + (dirty.replaced() ? ", which " + dirty.write().who().name() + " changed again before its commit" : ", from an attempt that never committed");
 }
 
 static String lost(Forgotten lost) {
@@ -154,7 +154,7 @@ return lost.unflushed() ? node + " lost power before it had flushed " + what + "
 }
 
 String repetition(CommittedTwice twice) {
-return steps.node(twice.second()) + " had no record of the first commit when the client retried";
+return steps.node(twice.second()) + (LostCommitStory.isLogged(twice.first().entry()) || !twice.first().entry().node().equals(twice.second().entry().node()) ? " did not know of the first commit, and ran the request again" : " had not logged its first decision, and ran the request again");
 }
 
 static String waits(Deadlock deadlock) {

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.SimTime;
+
 import java.util.Comparator;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Enumerations;
@@ -37,7 +39,7 @@ return last(story, NoSerialOrder.class).map(this::anomaly)
 .or(() -> last(story, DirtyRead.class).map(words::dirty))
 .or(() -> last(story, Forgotten.class).map(TransactionSentences::lost))
 .or(() -> last(story, CommittedTwice.class).map(twice -> steps.who(twice.first()) + " was committed twice"))
-.or(() -> last(story, Deadlock.class).map(deadlock -> aborted(deadlock.end(), " in a deadlock", story)))
+.or(() -> last(story, Deadlock.class).map(deadlock -> aborted(deadlock.end(), " in a deadlock" + waited(deadlock), story)))
 .or(() -> last(story, Blocked.class).map(words::blocked))
 .or(() -> last(story, OwnWait.class).map(words::waited))
 .or(() -> abort(story).map(abort -> aborted(abort, "", story)));
@@ -52,7 +54,7 @@ return last(story, SkewedSnapshot.class).map(words::clocks)
 .or(() -> last(story, Forgotten.class).map(lost -> words.forgetting(lost) + (lost.unflushed() ? "" : faults(story))))
 .or(() -> last(story, CommittedTwice.class).map(twice -> words.repetition(twice) + faults(story)))
 .or(() -> last(story, Deadlock.class).map(deadlock -> TransactionSentences.waits(deadlock) + (TransactionSentences.isDistributed(deadlock) ? ", on different nodes" : "")))
-.or(() -> last(story, Blocked.class).map(blocked -> words.obstacle(blocked) + (blocked.stop() == null ? faults(story) : "")))
+.or(() -> last(story, Blocked.class).map(blocked -> obstacle(blocked, story)))
 .or(() -> last(story, OwnWait.class).map(TransactionSentences::sleep))
 .or(() -> abort(story).map(abort -> steps.ground(abort) + faults(story)));
 }
@@ -70,17 +72,29 @@ String write = JournalSentences.write(miss.to());
 return switch (back.kind()) {
 case MISSED -> reader + " and " + steps.who(miss.to()) + " both committed, although each had missed the other's write";
 case EARLIER -> reader + " missed " + write + ", which was committed before it began";
-case SEEN -> back.from().equals(miss.to()) ? reader + " read " + TransactionCycle.key(miss.to().entry()) + " twice, and saw " + write + " only once"
+case SEEN -> back.from().equals(miss.to()) ? reader + " looked for " + TransactionCycle.key(miss.to().entry()) + " twice, and saw " + write + " only once"
 : reader + " saw " + JournalSentences.write(back.from()) + " but missed " + write;
 case OVERWRITTEN -> back.from().equals(miss.to()) ? reader + " overwrote " + write + " without having seen it"
 : reader + " missed " + write + ", and yet wrote " + TransactionCycle.key(back.to().entry()) + " after it";
 };
 }
 
+private static String waited(Deadlock deadlock) {
+long nanos = deadlock.end().atNanos() - deadlock.waits().get(0).atNanos();
+return nanos > 0 ? " after waiting " + SimTime.length(nanos) : "";
+}
+
+/** In a chain of waits, the first holder is the cause. */
+private String obstacle(Blocked blocked, List<Claim> story) {
+Blocked root = last(story.subList(0, story.indexOf(blocked)), Blocked.class).orElse(blocked);
+return (root.equals(blocked) ? "" : blocked.holder().who().name() + " itself waited for the locks of " + root.holder().who().name() + ", and ") + words.obstacle(root)
++ (root.stop() != null ? "" : last(story, Undelivered.class).map(lost -> ", but " + words.undelivered(lost)).orElse("") + faults(story));
+}
+
 private String aborted(Took abort, String how, List<Claim> story) {
 return steps.who(abort) + " was aborted" + how
-+ last(story, Retried.class).filter(retry -> retry.who().equals(abort.who())).map(retry -> " and had to run again")
-.or(() -> last(story, GaveUp.class).filter(end -> end.who().equals(abort.who())).map(end -> " and never committed")).orElse("")
++ last(story, Retried.class).filter(retry -> retry.who().equals(abort.who())).map(retry -> ", and had to run again")
+.or(() -> last(story, GaveUp.class).filter(end -> end.who().equals(abort.who())).map(end -> ", and never committed")).orElse("")
 + last(story, AbortCount.class).map(count -> " (one of " + Counts.grouped(count.total(), "abort") + ")").orElse("");
 }
 
@@ -91,7 +105,7 @@ return story.stream().filter(Took.class::isInstance).map(Took.class::cast).filte
 /** The faults that other runs have confirmed, if there is only one such set. */
 private static String faults(List<Claim> story) {
 return last(story, Conclusion.Cause.class).filter(cause -> cause.ways().size() == 1).map(cause -> cause.ways().get(0).faults()).filter(faults -> !faults.isEmpty())
-.map(faults -> ", after " + Enumerations.all(faults.stream().map(Notation::faultAt).toList())).orElse("");
+.map(faults -> " after " + Enumerations.all(faults.stream().map(Notation::faultAt).toList())).orElse("");
 }
 
 private static <C> Optional<C> last(List<Claim> story, Class<C> kind) { return story.stream().filter(kind::isInstance).map(kind::cast).reduce((one, later) -> later); }
