@@ -167,4 +167,9 @@ public final class ReportPage {
         template.accept(new OwaspHtmlTemplateOutput(text));
         return text.toString();
     }
+
+    /** Reads the style and the scripts ahead of the first page. */
+    public static void prepare() {
+        Inlined.load();
+    }
 }

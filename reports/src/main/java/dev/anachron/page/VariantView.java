@@ -17,7 +17,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.chart.Chart;
-import dev.anachron.picture.view.summary.PictureCause;
+
 import dev.anachron.picture.view.summary.PictureSubject;
 import dev.anachron.picture.view.summary.SummaryPicture;
 import dev.anachron.picture.view.timeline.Highlights;

@@ -77,7 +77,9 @@ final class WhyItHeld {
     private Why why(String asked, VariantHeadline mark) {
         Finding kept = kept(judged, reference, asked).orElse(null);
         if (kept == null) {
-            return Why.NONE;
+            return mark.value().isEmpty() || mark.good()
+                    ? Why.NONE
+                    : new Why("What happened", Texts.sentence(mark.text()), List.of());
         }
         if (reference != null) {
             Safeguards.firstDifference(

@@ -1,5 +1,7 @@
 package dev.anachron.result;
 
+import dev.anachron.page.ReportPage;
+
 import dev.anachron.picture.figure.Figure;
 import java.util.List;
 import dev.anachron.picture.render.Png;
@@ -16,6 +18,7 @@ public final class WarmUp {
 
     /** Paints a chart and discards it, which loads the fonts and the code of graphics. */
     public static void of(Rendering rendering) {
+        ReportPage.prepare();
         if (rendering.charts().isEmpty()) {
             return;
         }
