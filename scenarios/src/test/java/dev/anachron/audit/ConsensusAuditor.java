@@ -1,10 +1,132 @@
 package dev.anachron.audit;
 
+import dev.anachron.trace.BrokenRule;
 import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.base.Described;
+import dev.anachron.spi.Fact;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.stream.Stream;
+import dev.anachron.trace.TraceEvent;
+import java.util.TreeMap;
+
+import dev.anachron.explain.ConsensusClaim.Elected;
+import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
+import dev.anachron.explain.ConsensusClaim.Miscounted;
+import dev.anachron.explain.ConsensusClaim.Committed;
+import dev.anachron.explain.ConsensusClaim.Members;
+import dev.anachron.explain.ConsensusClaim.Forgot;
+import dev.anachron.explain.ConsensusClaim.Removed;
+import dev.anachron.explain.ConsensusClaim.Kept;
+import dev.anachron.explain.ConsensusClaim.OutOfOrder;
+import dev.anachron.explain.ConsensusClaim.Unready;
+import dev.anachron.explain.ConsensusClaim.Restored;
+import dev.anachron.explain.ConsensusClaim.Quorum;
+import dev.anachron.explain.ConsensusClaim.Proposed;
+import dev.anachron.explain.ConsensusClaim.Reported;
+import dev.anachron.explain.ConsensusClaim.BrokePromise;
+import dev.anachron.explain.ConsensusClaim.SameBallot;
+import dev.anachron.explain.ConsensusClaim.Disagreed;
+import dev.anachron.explain.ConsensusClaim.RuleBroken;
+import dev.anachron.explain.ConsensusClaim.Decision;
+import java.util.regex.Pattern;
 
 /** Compares each {@link ConsensusClaim} with the trace. */
 record ConsensusAuditor(Auditor auditor) {
     boolean isTrue(ConsensusClaim claim) {
+        if (claim instanceof Decision decision && (!auditor.isInTrace(decision.noted())
+                || (!(claim instanceof Miscounted || claim instanceof Proposed) && claim.atNanos() != decision.noted().atNanos()))) {
+            return false;
+        }
+        VoteAuditor votes = new VoteAuditor(this);
+        LogAuditor logs = new LogAuditor(this);
+        if (claim instanceof Elected one) {
+            return votes.isTrue(one);
+        } else if (claim instanceof VotedTwice one) {
+            return votes.isTrue(one);
+        } else if (claim instanceof VotedForOlderLog one) {
+            return votes.isTrue(one);
+        } else if (claim instanceof Miscounted one) {
+            return votes.isTrue(one);
+        } else if (claim instanceof Quorum one) {
+            return votes.isTrue(one);
+        } else if (claim instanceof Proposed one) {
+            return votes.isTrue(one);
+        } else if (claim instanceof Reported one) {
+            return votes.isTrue(one);
+        } else if (claim instanceof BrokePromise one) {
+            return votes.isTrue(one);
+        } else if (claim instanceof SameBallot one) {
+            return votes.isTrue(one);
+        } else if (claim instanceof Committed one) {
+            return logs.isTrue(one);
+        } else if (claim instanceof Members one) {
+            return logs.isTrue(one);
+        } else if (claim instanceof Forgot one) {
+            return logs.isTrue(one);
+        } else if (claim instanceof Removed one) {
+            return logs.isTrue(one);
+        } else if (claim instanceof Kept one) {
+            return logs.isTrue(one);
+        } else if (claim instanceof OutOfOrder one) {
+            return logs.isTrue(one);
+        } else if (claim instanceof Unready one) {
+            return logs.isTrue(one);
+        } else if (claim instanceof Restored one) {
+            return logs.isTrue(one);
+        } else if (claim instanceof Disagreed one) {
+            return logs.isTrue(one);
+        } else if (claim instanceof RuleBroken one) {
+            BrokenRule broken = auditor.trace.aftermath().steps().broken().get(one.rule());
+            return broken != null && broken.atNanos() == one.atNanos() && (one.step().isEmpty() || one.step().equals(broken.step()));
+        }
         throw new AssertionError("no check for " + claim.getClass());
+    }
+
+    <E extends TraceEvent> Stream<E> all(Class<E> kind) {
+        return auditor.trace.of(kind);
+    }
+
+    /** The events of a kind before another one. */
+    <E extends TraceEvent> Stream<E> before(TraceEvent last, Class<E> kind) {
+        return auditor.trace.events().stream().takeWhile(event -> !event.equals(last)).filter(kind::isInstance).map(kind::cast);
+    }
+
+    Ledger.Book book(Noted before, NodeId node) {
+        return Ledger.before(auditor.trace, before).of(node);
+    }
+
+    /** The log of a node, from its disk if it has not read that yet. */
+    static TreeMap<Long, Fact.Append> log(Ledger.Book book) {
+        return book.role == null && book.log.isEmpty() ? book.disk : book.log;
+    }
+
+    static boolean has(Ledger.Book book, Fact.Append entry) {
+        return entry.equals(log(book).get(entry.entry().position()));
+    }
+
+    boolean wasStored(Fact.Append entry) {
+        return all(Noted.class).anyMatch(noted -> noted.fact().equals(entry));
+    }
+
+    List<NodeId> nodes() {
+        return auditor.run.shard().nodes();
+    }
+
+    boolean caused(Delivered message, Noted noted) {
+        return auditor.isInTrace(message) && message.number() == noted.cause();
+    }
+
+    boolean crashed(NodeId node, long sinceNanos, long beforeNanos) {
+        return all(ProcessChanged.class).anyMatch(one -> one.node().equals(node) && one.change() == ProcessChanged.Change.CRASHED && one.atNanos() >= sinceNanos && one.atNanos() < beforeNanos);
+    }
+
+    /** Stories search the parts of a description; this searches its text. */
+    static boolean says(Described whole, String part) {
+        return Pattern.compile("(?<!\\w)" + Pattern.quote(part) + "(?!\\w)").matcher(whole.text()).find();
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import java.util.Optional;
+
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
@@ -52,6 +54,14 @@ final class EntryPresence implements Copies.Presence {
                 ? null
                 : content(sure.get(told == null ? 0 : sure.size() - 1).fact());
     }
+
+    /** For an entry whose content is known. */
+    EntryPresence(Fact.Append known) {
+        this.change = new Change(known.entry(), null, null);
+        this.entry = known.entry();
+        this.content = known.content();
+    }
+
 
     private @Nullable Described content(Fact fact) {
         if (fact instanceof Fact.Apply apply && apply.entry().equals(entry)) {

@@ -138,11 +138,7 @@ public final class Explanation {
                 .flatMap(piece -> Stream.ofNullable(piece.noted()))
                 .toList();
         if (Checkers.isOfSteps(subject)) {
-            long atNanos = verdict.evidence().get(verdict.evidence().size() - 1).atNanos();
-            return FactStory.of(
-                    facts,
-                    new Conclusion.WrongStep(atNanos, subject, verdict.reason()),
-                    new StoryBuilder(run.part(verdict), causes));
+            return FactStory.ofRule(subject, new StoryBuilder(run.part(verdict), causes));
         }
         if (IsolationChecker.judges(run.history())) {
             return blamed.isEmpty()

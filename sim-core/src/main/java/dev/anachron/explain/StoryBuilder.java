@@ -125,25 +125,23 @@ final class StoryBuilder {
      * @param untilNanos later faults are left out
      */
     List<Claim> end(long sinceNanos, long untilNanos, @Nullable Conclusion conclusion) {
+        decisions().steps(latestNanos(untilNanos), conclusion instanceof Conclusion.Lost).forEach(this::add);
+        new Claims(List.copyOf(steps)).all(ConsensusClaim.Decision.class).forEach(one -> goBackFrom(one.noted()));
         addDisturbedCauses();
         addFaults(sinceNanos, untilNanos);
         List<Claim> all = new ArrayList<>(steps);
-        all.sort(Comparator.comparingLong(Claim::atNanos).thenComparingInt(StoryBuilder::rank));
+        all.removeIf(decisions()::covers);
+        StepOrder.sort(all);
         if (conclusion != null) {
             all.add(conclusion);
         }
         return all;
     }
 
-    /** Within an instant, a cause comes before its effects. */
-    private static int rank(Claim claim) {
-        if (claim instanceof Step.Fault || claim instanceof Step.Clock) {
-            return 0;
-        }
-        return claim instanceof Step.Processes
-                ? 1
-                : claim instanceof Step.Disturbed || claim instanceof Step.Outdated ? 2 : 3;
+    private WrongDecisions decisions() {
+        return new WrongDecisions(new NodeFacts(part), new Claims(List.copyOf(steps)));
     }
+
 
     private void addDisturbedCauses() {
         Set<Claim> found = new LinkedHashSet<>();

@@ -1,5 +1,7 @@
 package dev.anachron.search.shrink;
 
+import dev.anachron.explain.ConsensusClaim;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
@@ -133,7 +135,7 @@ public final class Shrink {
                 .toList();
         boolean open = claims.stream()
                 .noneMatch(claim ->
-                        claim instanceof Conclusion && !(claim instanceof Conclusion.Unexplained));
+                        claim instanceof ConsensusClaim || (claim instanceof Conclusion && !(claim instanceof Conclusion.Unexplained)));
         return Stream.concat(
                         new Narrator(judged.dossier())
                                 .sentences(claims).stream().map(Evidence::text),

@@ -1,16 +1,184 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.explain.Claim;
+import java.util.stream.Collectors;
 import dev.anachron.report.Judged;
 import java.util.List;
+import dev.anachron.base.NodeId;
 import java.util.Optional;
+import dev.anachron.base.SimTime;
+import java.util.stream.Stream;
+import dev.anachron.picture.layout.TextWidth;
 
-/** The logs of the nodes at the deciding moments, as in figure 8 of the Raft paper. */
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Style;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.layout.Canvas;
+
+/** The logs of the nodes at the deciding moments, as in figure 8 of the Raft paper; likewise accepted values and votes. */
 final class LogDiagram {
-    private LogDiagram() {}
+    private static final Lettering PLAIN = Lettering.plain(14, false);
+    private static final Lettering BOLD = Lettering.plain(14, true);
+    private static final Lettering MUTED = Lettering.muted(14);
+    private static final double LINE = 18;
+    private static final double GAP = 22;
+    private static final double MARGIN = 4;
+    private static final double PADDING = 10;
+    private static final double NAME_AT_MOST = 70;
+    private static final double PANEL_AT_MOST = 620;
+    private static final int NODES_AT_MOST = 9;
+    private static final int CAPTION_LINES = 6;
+
+    private final Canvas canvas = new Canvas();
+    private final List<LogTable> tables;
+    private final double panel;
+    private final double rowHeight;
+    private final double names;
+
+    /** The left edge of each column within a panel, and the right edge of the last. */
+    private final double[] edges;
+
+    private LogDiagram(List<LogTable> tables, double panel) {
+        this.tables = tables;
+        this.panel = panel;
+        LogTable first = tables.get(0);
+        this.rowHeight = Math.min(36, Math.max(20, 150.0 / first.rows().size()));
+        this.names = Math.min(NAME_AT_MOST, widest(rows().map(LogTable.Row::node))) + PADDING;
+        this.edges = new double[first.columns().size() + 1];
+        edges[0] = names;
+        for (int i = 0; i < first.columns().size(); i++) {
+            edges[i + 1] = edges[i] + width(i);
+        }
+        double excess = edges[edges.length - 1] + LINE + widest(rows().map(LogTable.Row::state)) - panel;
+        for (int i = first.subject() + 1; i < edges.length; i++) {
+            edges[i] -= Math.max(0, Math.min(excess, width(first.subject()) - 3 * LINE));
+        }
+    }
 
     /** Empty for a story about something else. */
-    static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
-        return Optional.empty();
+    static Optional<StoryDiagram> of(Judged judged, List<Claim> claims) {
+        Claims story = new Claims(claims);
+        List<Claim> moments = LogMoments.of(story);
+        List<NodeId> actors = moments.stream().flatMap(step -> LogMoments.actors(step).stream()).toList();
+        return judged.dossier().parts().stream()
+                .filter(part -> !actors.isEmpty() && part.shard().nodes().containsAll(actors) && part.shard().nodes().size() <= NODES_AT_MOST)
+                .findFirst()
+                .flatMap(part -> of(new LogTables(part, story, moments)));
+    }
+
+    private static Optional<StoryDiagram> of(LogTables found) {
+        List<LogTable> tables = found.all();
+        if (tables.isEmpty()) {
+            return Optional.empty();
+        }
+        double panel = Math.min(PANEL_AT_MOST, (StoryDiagram.WIDE - 2 * MARGIN + GAP) / tables.size() - GAP);
+        return Optional.of(new StoryDiagram(new LogDiagram(tables, panel).wide(found.legend()), new LogDiagram(tables, StoryDiagram.NARROW - 2 * MARGIN).narrow(found.legend())));
+    }
+
+    private Stream<LogTable.Row> rows() {
+        return tables.stream().flatMap(table -> table.rows().stream());
+    }
+
+    private static double widest(Stream<String> texts) {
+        return texts.mapToDouble(BOLD::width).max().orElse(0);
+    }
+
+    private double width(int column) {
+        Stream<String> cells = rows().flatMap(row -> row.cells().stream()).filter(cell -> cell.column() == column).map(LogTable.Cell::text);
+        return PADDING + Math.max(LINE, widest(Stream.concat(Stream.of(tables.get(0).columns().get(column)), cells)));
+    }
+
+    private Drawing wide(String legend) {
+        int faultLines = tables.stream().mapToInt(table -> faults(table).size()).max().orElse(0);
+        double bottom = 0;
+        for (int i = 0; i < tables.size(); i++) {
+            bottom = Math.max(bottom, draw(i, MARGIN + i * (panel + GAP), 0, faultLines));
+        }
+        return drawing("diagram wide", StoryDiagram.WIDE, bottom + PADDING, legend);
+    }
+
+    private Drawing narrow(String legend) {
+        double bottom = 0;
+        for (int i = 0; i < tables.size(); i++) {
+            bottom = draw(i, MARGIN, bottom, faults(tables.get(i)).size()) + LINE;
+        }
+        return drawing("diagram narrow", StoryDiagram.NARROW, bottom, legend);
+    }
+
+    private Drawing drawing(String classes, double width, double top, String legend) {
+        double bottom = write(TextWidth.lines(legend, MUTED, width - 2 * MARGIN, CAPTION_LINES), MUTED, MARGIN, top);
+        String description = tables.stream().map(table -> " At " + SimTime.moment(table.atNanos()) + ": " + table.caption()).collect(Collectors.joining());
+        return canvas.drawing(new Style.Classes(classes), width, bottom + PADDING, "", legend + description);
+    }
+
+    private List<String> faults(LogTable table) {
+        return TextWidth.lines(table.faults().isEmpty() ? "" : "Before: " + table.faults(), PLAIN, panel - PADDING, 2);
+    }
+
+    /** Draws one panel, and returns its bottom. */
+    private double draw(int number, double x, double top, int faultLines) {
+        LogTable table = tables.get(number);
+        double y = write(List.of("(" + (char) ('a' + number) + ") " + SimTime.moment(table.atNanos())), BOLD, x, top) + MARGIN;
+        List<String> faults = faults(table);
+        if (!faults.isEmpty()) {
+            canvas.box(new Style.Paint(Role.FAULT, Pen.PALE), new Box(x, y + 3, panel, faults.size() * LINE + 2), table.faults());
+            write(faults, PLAIN, x + MARGIN, y);
+        }
+        y += (faultLines + 1) * LINE + MARGIN;
+        for (int i = 0; i < table.columns().size(); i++) {
+            centre(table.columns().get(i), i == table.subject() ? BOLD : MUTED, i, x, y);
+        }
+        y += MARGIN;
+        for (LogTable.Row row : table.rows()) {
+            draw(row, x, y);
+            y += rowHeight;
+        }
+        return write(TextWidth.lines(table.caption(), PLAIN, panel, CAPTION_LINES), PLAIN, x, y + 2);
+    }
+
+    private void draw(LogTable.Row row, double x, double top) {
+        double base = top + rowHeight / 2 + 5;
+        Lettering look = row.acts() ? BOLD : MUTED;
+        canvas.text(look, Anchor.START, x, base, TextWidth.cut(row.node(), look, names - MARGIN));
+        int subject = tables.get(0).subject();
+        if (row.cells().stream().noneMatch(cell -> cell.column() == subject)) {
+            canvas.box(new Style.Paint(Role.FAINT, Pen.DOTTED), box(subject, x, top), "");
+        }
+        for (LogTable.Cell cell : row.cells()) {
+            Box box = box(cell.column(), x, top);
+            canvas.box(new Style.Paint(cell.colour(), Pen.PALE), box, cell.text());
+            canvas.box(cell.settled() ? new Style.Paint(Role.MARK, Pen.OUTLINE) : new Style.Paint(cell.colour(), Pen.THIN), box, "");
+            centre(cell.text(), PLAIN, cell.column(), x, base);
+        }
+        double end = edges[edges.length - 1];
+        if (row.more()) {
+            canvas.text(MUTED, Anchor.START, x + end, base, "…");
+        }
+        if (!row.state().isEmpty() && end + LINE + look.width(row.state()) <= panel + 1) {
+            canvas.text(look, Anchor.START, x + end + LINE, base, row.state());
+        }
+    }
+
+    private Box box(int column, double x, double top) {
+        return new Box(x + edges[column] + 1.5, top + 2, edges[column + 1] - edges[column] - 3, rowHeight - 4);
+    }
+
+    private void centre(String text, Lettering look, int column, double x, double base) {
+        if (!text.isEmpty()) {
+            canvas.text(look, Anchor.MIDDLE, x + (edges[column] + edges[column + 1]) / 2, base, TextWidth.cut(text, look, edges[column + 1] - edges[column] - MARGIN));
+        }
+    }
+
+    /** Returns the base line of the last line. */
+    private double write(List<String> lines, Lettering look, double x, double top) {
+        for (int i = 0; i < lines.size(); i++) {
+            canvas.text(look, Anchor.START, x, top + (i + 1) * LINE, lines.get(i));
+        }
+        return top + lines.size() * LINE;
     }
 }

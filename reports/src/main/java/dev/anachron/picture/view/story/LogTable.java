@@ -1,0 +1,25 @@
+package dev.anachron.picture.view.story;
+
+import java.util.List;
+
+import dev.anachron.picture.model.Role;
+
+/**
+ * All nodes at one step of a story.
+ *
+ * @param faults those since the step before
+ * @param columns their headings
+ * @param subject the column that the story is about
+ */
+record LogTable(long atNanos, String faults, List<String> columns, int subject, List<Row> rows, String caption) {
+    /**
+     * One node.
+     *
+     * @param acts whether the step is its own
+     * @param more whether its log goes on behind the last column
+     */
+    record Row(String node, boolean acts, String state, List<Cell> cells, boolean more) {}
+
+    /** An entry, an accepted value or a vote. */
+    record Cell(int column, String text, Role colour, boolean settled) {}
+}

@@ -1,0 +1,90 @@
+package dev.anachron.explain;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import dev.anachron.base.Described;
+import dev.anachron.spi.Fact;
+import java.util.List;
+import java.util.Map;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+import dev.anachron.explain.ConsensusClaim.Quorum;
+
+/** Finds the decision by which an instance of Paxos or PBFT got a second value. */
+final class BallotSteps {
+    private final NodeFacts facts;
+
+    /** The acceptances and decisions of the instance, in order. */
+    private final List<Noted> all;
+
+    BallotSteps(NodeFacts facts, long instance, long untilNanos) {
+        this.facts = facts;
+        this.all = facts.upTo(untilNanos)
+                .filter(noted -> (noted.fact() instanceof Fact.Accepted || noted.fact() instanceof Fact.Chosen) && Contents.entry(noted).entry().position() == instance)
+                .toList();
+    }
+
+    static long ballot(Noted noted) {
+        return Contents.entry(noted).entry().epoch();
+    }
+
+    private static Described value(Noted noted) {
+        return Contents.entry(noted).content();
+    }
+
+    private static Stream<Noted> acceptances(List<Noted> some) {
+        return some.stream().filter(noted -> noted.fact() instanceof Fact.Accepted);
+    }
+
+    /** For a decided value and the first other one that was decided, or accepted after it; empty if there is none. */
+    List<Claim> ofValue(Described decided) {
+        long ballot = outcome(decided).map(this::quorum).map(Quorum::ballot).orElse(0L);
+        return all.stream()
+                .filter(noted -> !value(noted).equals(decided) && (noted.fact() instanceof Fact.Chosen || ballot(noted) > ballot))
+                .findFirst().map(other -> of(decided, value(other))).orElse(List.of());
+    }
+
+    List<Claim> of(Described one, Described other) {
+        List<Quorum> quorums = Stream.of(one, other).flatMap(value -> outcome(value).stream()).map(this::quorum)
+                .sorted(Comparator.comparingLong(Quorum::ballot).thenComparingLong(Quorum::atNanos)).toList();
+        List<Claim> steps = new ArrayList<>();
+        if (quorums.size() < 2 || acceptances(all).findAny().isEmpty()) {
+            return steps;
+        }
+        Quorum earlier = quorums.get(0);
+        List<Noted> kept = acceptances(all).filter(noted -> value(noted).equals(value(earlier.noted())) && ballot(noted) >= earlier.ballot()).toList();
+        // Later ballots rightly repeat the second value, so the mistake is in the lowest one.
+        Optional<Noted> rival = acceptances(all).filter(noted -> !value(noted).equals(value(earlier.noted())) && ballot(noted) >= earlier.ballot())
+                .sorted(Comparator.comparingLong(BallotSteps::ballot)).findFirst();
+        if (rival.isPresent() && !kept.isEmpty()) {
+            ProposalSteps proposals = new ProposalSteps(facts);
+            steps.addAll(ballot(rival.get()) == earlier.ballot() ? proposals.ofOneBallot(kept.get(0), rival.get()) : proposals.ofHigherBallot(kept, rival.get()));
+        }
+        steps.addAll(quorums);
+        return steps;
+    }
+
+    /** The first decision for a value, or else its last acceptance. */
+    private Optional<Noted> outcome(Described value) {
+        List<Noted> its = all.stream().filter(noted -> value(noted).equals(value)).toList();
+        return its.stream().filter(noted -> noted.fact() instanceof Fact.Chosen).findFirst().or(() -> its.stream().reduce((one, later) -> later));
+    }
+
+    Quorum quorum(Noted decision) {
+        SortedMap<Long, SortedSet<NodeId>> byBallot = new TreeMap<>();
+        acceptances(all.subList(0, all.indexOf(decision) + 1)).filter(noted -> value(noted).equals(value(decision)))
+                .forEach(noted -> byBallot.computeIfAbsent(ballot(noted), unused -> new TreeSet<>()).add(noted.node()));
+        long best = byBallot.entrySet().stream().reduce((one, later) -> later.getValue().size() > one.getValue().size() ? later : one).map(Map.Entry::getKey).orElse(ballot(decision));
+        List<NodeId> acceptors = List.copyOf(byBallot.getOrDefault(best, new TreeSet<>()));
+        return new Quorum(decision.atNanos(), decision, facts.trigger(decision).map(message -> message.message().type()).orElse(""), best, acceptors,
+                byBallot.values().stream().flatMap(Set::stream).filter(node -> !acceptors.contains(node)).distinct().sorted().toList(), facts.nodes());
+    }
+}

@@ -1,0 +1,103 @@
+package dev.anachron.explain;
+
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.base.Command;
+import dev.anachron.base.Described;
+import dev.anachron.trace.Events;
+import dev.anachron.spi.Fact;
+import java.util.List;
+import java.util.Map;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.Optional;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+
+import dev.anachron.explain.ConsensusClaim.Elected;
+import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.explain.ConsensusClaim.Miscounted;
+import dev.anachron.explain.ConsensusClaim.Committed;
+import dev.anachron.explain.ConsensusClaim.Removed;
+import dev.anachron.explain.ConsensusClaim.Unready;
+import dev.anachron.explain.ConsensusClaim.Quorum;
+import dev.anachron.explain.ConsensusClaim.Proposed;
+import dev.anachron.explain.ConsensusClaim.Decision;
+
+/** Adds the decision of a consensus protocol to a story that tells only the damage: a lost write or a wrong answer. */
+record WrongDecisions(NodeFacts facts, Claims story) {
+    private static final int CHANGES_AT_MOST = 2;
+
+    /**
+     * The further steps; empty if no decision stands out.
+     *
+     * @param lost whether the story is about a change that is missing at the end of the run
+     */
+    List<Claim> steps(long untilNanos, boolean lost) {
+        Events events = facts.part().trace().events();
+        if (story.has(ConsensusClaim.class) || !(events.hasNoted(Fact.Append.class) || events.hasNoted(Fact.Accepted.class))) {
+            return List.of();
+        }
+        for (Copy.Made made : story.all(Copy.Made.class).limit(CHANGES_AT_MOST).toList()) {
+            Fact.Append entry = Contents.entry(made.noted().fact());
+            List<Claim> steps = entry == null ? List.of() : ofEntry(entry, untilNanos, lost);
+            if (!steps.isEmpty()) {
+                return steps;
+            }
+        }
+        return story.first(Step.Answered.class).flatMap(this::ofAnswer).stream().toList();
+    }
+
+    private List<Claim> ofEntry(Fact.Append entry, long untilNanos, boolean lost) {
+        Events events = facts.part().trace().events();
+        if (events.hasNoted(Fact.Accepted.class)) {
+            return new BallotSteps(facts, entry.entry().position(), untilNanos).ofValue(entry.content());
+        } else if (lost || story.has(Copy.Gone.class) || story.has(Copy.ElectedWithout.class)) {
+            return new LogSteps(facts).ofLost(entry, lost && untilNanos >= events.endNanos() ? SimTime.NEVER : untilNanos, story.has(Step.Acknowledged.class));
+        }
+        return List.of();
+    }
+
+    private Optional<Claim> ofAnswer(Step.Answered answer) {
+        LogSteps logs = new LogSteps(facts);
+        if (!story.has(Copy.Made.class)) {
+            return firstRepetition(answer).flatMap(logs::restored).map(Claim.class::cast);
+        }
+        return facts.upTo(answer.atNanos())
+                .filter(noted -> noted.atNanos() == answer.atNanos() && noted.node().equals(answer.server()) && noted.fact() instanceof Fact.Served served && served.client().equals(answer.operation().client()))
+                .findFirst()
+                .flatMap(served -> logs.ofRead(served, answer.operation().invokedNanos()))
+                .map(Claim.class::cast)
+                .filter(step -> !(step instanceof Unready) || story.all(Copy.Behind.class).anyMatch(Copy.Behind::logged));
+    }
+
+    /** The first change of the answer's object that its node executed at a second position. */
+    private Optional<Noted> firstRepetition(Step.Answered answer) {
+        Map<Described, Version> firsts = CausalGraph.recent();
+        for (Noted noted : facts.part().trace().events().noted(Fact.Apply.class)) {
+            Fact.Apply apply = (Fact.Apply) noted.fact();
+            Command command = apply.command();
+            if (noted.atNanos() <= answer.atNanos() && apply.effective() && command != null && !command.readsOnly() && command.key().equals(answer.operation().command().key())) {
+                Version first = firsts.putIfAbsent(apply.content(), apply.entry());
+                if (first != null && first.precedes(apply.entry()) && noted.node().equals(answer.server())) {
+                    return Optional.of(noted);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether a claim about a decision tells the same as this step. */
+    boolean covers(Claim step) {
+        if (step instanceof Step.Stated stated) {
+            Noted noted = stated.noted();
+            return story.all(Decision.class).anyMatch(one -> one.noted().equals(noted) && !(one instanceof Miscounted))
+                    || (noted.fact() instanceof Fact.Voted vote && !story.has(VotedTwice.class) && story.all(Elected.class).anyMatch(one -> one.noted().node().equals(vote.candidate()) && NodeFacts.epoch(one.noted()) == vote.epoch()));
+        } else if (step instanceof Copy.Gone gone) {
+            return (story.has(Proposed.class) && gone.event() instanceof Noted) || story.all(Removed.class).anyMatch(one -> one.noted().equals(gone.event()) && gone.nodes().size() == 1);
+        } else if (step instanceof Copy.Made || step instanceof Copy.Holders) {
+            return story.has(Committed.class) || story.has(Quorum.class);
+        } else if (step instanceof Copy.ElectedWithout) {
+            return story.all(Elected.class).anyMatch(one -> one.lacked() != null);
+        }
+        return step instanceof Step.Outdated ? story.has(Removed.class) || story.has(Miscounted.class) || story.has(Quorum.class) : step instanceof Copy.InPlace && story.has(Quorum.class);
+    }
+}
