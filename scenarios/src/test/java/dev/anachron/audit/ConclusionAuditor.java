@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import dev.anachron.spi.FinalState;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.invariant.Durability;
@@ -31,7 +33,7 @@ final class ConclusionAuditor {
 
     boolean isTrue(Conclusion claim) {
         if (claim instanceof Claim.OfOperation one) {
-            return isTrue(claim, one.operation());
+            return new AnswerAuditor(auditor, one.operation()).isTrue(claim);
         } else if (claim instanceof Conclusion.Cause cause) {
             return cause.ways().stream()
                     .flatMap(way -> way.faults().stream())
@@ -40,17 +42,7 @@ final class ConclusionAuditor {
             return isLost(lost);
         } else if (claim instanceof Conclusion.Stormed stormed) {
             return stormed.storm().equals(trace.aftermath().storm());
-        } else if (claim instanceof Conclusion.DoneAgain again) {
-            return trace
-                    .of(Noted.class)
-                    .filter(one -> one.fact() instanceof Fact.Apply)
-                    .collect(Collectors.groupingBy(
-                            one -> one.node() + " "
-                                    + ((Fact.Apply) one.fact()).content().text(),
-                            Collectors.counting()))
-                    .values()
-                    .stream()
-                    .anyMatch(count -> count >= again.count());
+        
         } else if (claim instanceof Conclusion.WrongStep wrong) {
             return trace.aftermath().steps().broken().entrySet().stream()
                     .anyMatch(one -> one.getKey().text().equals(wrong.rule())
@@ -85,76 +77,7 @@ final class ConclusionAuditor {
                 && 2 * most.count() > most.total();
     }
 
-    private boolean isTrue(Conclusion claim, Operation operation) {
-        if (claim instanceof Conclusion.Stale stale) {
-            Operation change = stale.change().operation();
-            return stale.sinceNanos() <= operation.invokedNanos()
-                    && (!stale.acknowledged()
-                            || (change != null
-                                    && change.ok()
-                                    && change.returnedNanos() == stale.sinceNanos()
-                                    && !shows(operation, change)));
-        } else if (claim instanceof Conclusion.WentBack back) {
-            Value item = back.item();
-            return auditor.isInHistory(back.before())
-                    && back.before().returnedNanos() <= operation.invokedNanos()
-                    && !back.before().value().equals(operation.value())
-                    && (item == null
-                            || (Value.items(back.before().value()).contains(item)
-                                    && !Value.items(operation.value()).contains(item)));
-        } else if (claim instanceof Conclusion.Apart apart) {
-            return auditor.isInHistory(apart.other()) && !apart.other().equals(operation);
-        } else if (claim instanceof Conclusion.Altered) {
-            return trace.of(Delivered.class)
-                    .filter(got -> got.to().equals(operation.client())
-                            && got.atNanos() <= operation.returnedNanos()
-                            && got.atNanos() >= operation.invokedNanos())
-                    .anyMatch(got -> trace.of(Sent.class)
-                            .anyMatch(sent -> sent.id() == got.id()
-                                    && !sent.message().equals(got.message())));
-        } else if (claim instanceof Conclusion.Unwritten) {
-            return operations.stream()
-                    .noneMatch(one -> one.command() instanceof Command.Write write
-                            && write.key().equals(operation.command().key())
-                            && write.value().equals(operation.value()));
-        } else if (claim instanceof Conclusion.Empty empty) {
-            return operation.value().equals(Value.NIL)
-                    && empty.deletion()
-                            .command()
-                            .equals(new Command.Delete(operation.command().key()))
-                    && empty.deletion().invokedNanos() < operation.returnedNanos();
-        } else if (claim instanceof Conclusion.Returned returned) {
-            return returned.removal().precedes(operation)
-                    && returned.removal()
-                            .command()
-                            .equals(new Command.Remove(operation.command().key(), returned.item()))
-                    && Value.items(operation.value()).contains(returned.item());
-        } else if (claim instanceof Conclusion.SharedLock shared) {
-            return !operation.client().equals(shared.successor())
-                    && operation.command() instanceof Command.Write;
-        } else if (claim instanceof Conclusion.Furthest furthest) {
-            return furthest.before().client().equals(operation.client())
-                    && furthest.before().returnedNanos() <= operation.invokedNanos();
-        } else if (claim instanceof Conclusion.Stalest stalest) {
-            long sinceNanos = operation.invokedNanos() - stalest.staleNanos();
-            return stalest.staleNanos() > 0
-                    && (operations.stream()
-                                    .anyMatch(one -> one.ok() && one.returnedNanos() == sinceNanos)
-                            || trace.of(Noted.class)
-                                    .anyMatch(noted -> noted.atNanos() == sinceNanos));
-        }
-        return operation.ok();
-    }
 
-    /** Whether a read returned the very effect of a change. */
-    private static boolean shows(Operation read, Operation change) {
-        return read.isRead()
-                && ((change.command() instanceof Command.Write write
-                                && write.value().equals(read.value())
-                                && read.version().equals(change.version()))
-                        || (change.command() instanceof Command.Insert insert
-                                && Value.items(read.value()).contains(insert.item())));
-    }
 
     private boolean isLost(Conclusion.Lost lost) {
         Change change = lost.change();
@@ -162,9 +85,12 @@ final class ConclusionAuditor {
         if (told == null) {
             return auditor.existed(change.version(), trace.events().endNanos());
         }
-        CopyAuditor copies = new CopyAuditor(auditor);
+        Holdings copies = new Holdings(trace);
         Ledger end = Ledger.atTheEnd(trace);
-        return told.ok()
+        FinalState state = trace.aftermath().finalState();
+        return told.ok() && copies.exists(change, auditor)
+                && told.returnedNanos() <= lost.atNanos()
+                && (lost.remaining() == null || (state != null && state.values(told.command().key()).contains(lost.remaining())))
                 && Durability.lost(auditor.run).contains(told)
                 && (lost.remaining() != null
                         || (lost.left().isEmpty()

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.check.invariant.Durability;
+
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
 /** Follows a change forward: who made it, where its copies ended on their way to other nodes, and how nodes lost it. */
 final class ChangePaths {
     private static final int LOSSES_AT_MOST = 5;
-    private static final int ENDS_AT_MOST = 2;
+    
 
     private final StoryBuilder story;
     private final Change change;
@@ -38,6 +40,9 @@ final class ChangePaths {
 
     /** Up to the last moment. */
     final Copies copies;
+
+    /** Whether the story already says how the change was lost. */
+    private boolean explained;
 
     ChangePaths(StoryBuilder story, Change change, long untilNanos) {
         this.story = story;
@@ -89,16 +94,7 @@ final class ChangePaths {
                 .filter(state -> !with.contains(state.node()))
                 .toList();
         if (then.presence() instanceof VersionPresence versions) {
-            List<NodeId> greater = others.stream()
-                    .filter(state -> state.versions(versions.key()).stream()
-                            .anyMatch(version -> version.compareTo(change.version()) > 0))
-                    .map(ReplicaState::node)
-                    .toList();
-            if (then.gains.isEmpty() && !greater.isEmpty()) {
-                story.add(new Copy.Outnumbered(atNanos, change, greater));
-            } else if (then.keepers().equals(with) && versions.made() != null) {
-                story.add(new Copy.Holders(atNanos, change, with, List.of()));
-            }
+            tellVersions(then, versions, atNanos);
             return story.part.shard().nodes().stream()
                     .filter(node -> !with.contains(node))
                     .toList();
@@ -113,6 +109,42 @@ final class ChangePaths {
         return without;
     }
 
+    private void tellVersions(Copies then, VersionPresence versions, long atNanos) {
+        Noted made = versions.made();
+        QuorumSets quorums = new QuorumSets(story, change);
+        if (new VersionConflicts(story, change).tellKept(then, versions, atNanos)) {
+            explained = true;
+        } else if (made != null && !(untilNanos == SimTime.NEVER && tellEarlierWinner(write -> true))) {
+            if (!quorums.tellConfirmed(made, atNanos) && then.keepers().equals(then.holders())
+ && !(explained && then.holders().isEmpty())) {
+                story.add(new Copy.Holders(atNanos, change, then.holders(), List.of()));
+            }
+            if (copies.gains.isEmpty()) {
+                quorums.tellDiscardedHints(made, untilNanos);
+            }
+        }
+    }
+
+    /** Tells of an earlier write with a greater number, unless the loss is explained; returns whether it did. */
+    boolean tellEarlierWinner(Predicate<Operation> survived) {
+        boolean told = !explained && new VersionConflicts(story, change).tellEarlierWinner(survived);
+        explained |= told;
+        return told;
+    }
+
+    /** Without facts, only a change that its own node or the whole store lacks is known to have been dropped. */
+    private boolean tellUnnoted(Operation told, Predicate<NodeId> concerned) {
+        UnnotedLosses losses = new UnnotedLosses(story);
+        NodeId server = told.servedBy();
+        if (server == null || !losses.applies()) {
+            return false;
+        }
+        boolean dropped = concerned.test(server) || Durability.lost(story.part).contains(told);
+        return (dropped && losses.tellUnsaved(told, untilNanos))
+                || losses.tellMerge(told.command().key(), told.invokedNanos(), untilNanos, reason -> concerned.test(reason.node()))
+                || (dropped && (tellEarlierWinner(write -> true) || losses.tellForgottenBefore(told)));
+    }
+
     /** Tells how some nodes lost it; returns whether any did. */
     boolean tellLosses(Predicate<NodeId> concerned) {
         Map<List<Object>, Copy> together = new LinkedHashMap<>();
@@ -124,7 +156,14 @@ final class ChangePaths {
             }
         });
         together.values().forEach(story::add);
-        return !together.isEmpty();
+        together.values().stream()
+                .filter(Copy.Replaced.class::isInstance)
+                .findFirst()
+                .ifPresent(loss -> new VersionConflicts(story, change).tellStamps((Copy.Replaced) loss));
+        Operation told = change.operation();
+        boolean any = !together.isEmpty() || (told != null && copies.gains.isEmpty() && tellUnnoted(told, concerned));
+        explained |= any;
+        return any;
     }
 
     /** Losses of one kind within a millisecond are told together. */
@@ -202,73 +241,19 @@ final class ChangePaths {
         });
     }
 
-    /**
-     * Tells where the messages ended that would have brought it to nodes which lacked it. Those are the messages that name its
-     * version, and those of a handler that got it. Without any, a fault may have hit others, and the nodes never asked.
-     */
+
+
+
+
+    /** Tells where the messages ended that would have brought it to nodes which lacked it. */
     void tellMessages(List<NodeId> lacking, long neededNanos) {
-        MessageEnds carriers = new MessageEnds(story, neededNanos);
-        MessageEnds others = new MessageEnds(story, neededNanos);
-        Reasons refusals = new Reasons();
-        Set<Integer> gaining = copies.gains.values().stream()
-                .filter(gain -> copies.got(gain.node()))
-                .map(Noted::cause)
-                .filter(cause -> cause != TraceEvent.NO_INPUT)
-                .collect(Collectors.toCollection(TreeSet::new));
-        long sinceNanos = madeNanos(neededNanos);
-        Map<Integer, Reason> reasons = new TreeMap<>();
-        Reasons.between(story.trace(), sinceNanos, neededNanos).stream()
-                .filter(reason -> reason.kind() == Reason.Kind.REFUSES)
-                .forEach(reason -> reasons.put(reason.cause(), reason));
-        for (TraceEvent event : story.trace().events()) {
-            if (carriers.isOver(event) && others.isOver(event)) {
-                break;
-            }
-            others.take(event);
-            Sent handled = carriers.take(event);
-            if (handled != null) {
-                Reason reason = reasons.get(((Delivered) event).number());
-                if (reason != null) {
-                    refusals.add(reason, handled.message().type());
-                } else if (copies.presence() instanceof VersionPresence
-                        && untilNanos != SimTime.NEVER
-                        && !copies.gains.containsKey(handled.to())
-                        && names(handled)) {
-                    carriers.count(handled, Path.End.IGNORED, TraceEvent.NO_FAULT, event.atNanos());
-                }
-            } else if (event instanceof Sent sent
-                    && sent.atNanos() >= sinceNanos
-                    && sent.atNanos() <= neededNanos
-                    && isNode(sent.from())
-                    && isNode(sent.to())) {
-                (lacking.contains(sent.to()) && (gaining.contains(sent.cause()) || names(sent))
-                                ? carriers
-                                : others)
-                        .follow(sent);
-            }
-        }
-        List<Path> ends = Stream.<Path>concat(
-                        carriers.ends().stream(), refusals.refusals().stream())
-                .limit(ENDS_AT_MOST)
-                .toList();
-        ends.forEach(story::add);
-        if (!lacking.isEmpty()
-                && ends.stream()
-                        .noneMatch(end ->
-                                end instanceof Path.Messages some && carriers.isNeeded(some))) {
-            others.ends().stream()
-                    .filter(some -> story.causes.known() && others.isNeeded(some))
-                    .min(Comparator.comparing((Path.Messages some) ->
-                            Collections.disjoint(Tally.union(some.by(), some.to()), lacking)))
-                    .ifPresent(story::add);
-        }
+        tellMessages(lacking, neededNanos, false);
     }
 
-    private boolean isNode(NodeId party) {
-        return story.part.shard().nodes().contains(party);
-    }
-
-    private boolean names(Sent sent) {
-        return DescriptionSearch.saysVersion(sent.message(), change.version());
+    /** The same, and if wanted also of messages that arrived and changed nothing. */
+    void tellMessages(List<NodeId> lacking, long neededNanos, boolean ignoredToo) {
+        Operation told = change.operation();
+        long sinceNanos = madeNanos(told == null || explained ? neededNanos : told.invokedNanos());
+        new ChangeMessages(story, change, copies, explained && !(copies.presence() instanceof EntryPresence), ignoredToo && !explained).tell(lacking, sinceNanos, neededNanos);
     }
 }

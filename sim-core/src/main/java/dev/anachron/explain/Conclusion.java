@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Command;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.check.lock.FencedWrites;
@@ -74,7 +76,15 @@ public sealed interface Conclusion extends Claim {
             implements Conclusion, OfOperation {}
 
     /** One request took effect more than once. */
-    record DoneAgain(long atNanos, int count) implements Conclusion {}
+    record DoneAgain(long atNanos, Operation operation, int count) implements Conclusion, OfOperation {}
+
+    /** After its client had given up, one read did not find a write, and a later one did. */
+    record TookEffectLate(long atNanos, Operation operation, Operation missed, Operation found)
+            implements Conclusion, OfOperation {}
+
+    /** Two reads differed, although the last change of their object had ended this long before both. */
+    record Diverged(long atNanos, Operation operation, Operation other, long quietNanos)
+            implements Conclusion, OfOperation {}
 
     /** A read returned a value that no client had asked to write. */
     record Unwritten(long atNanos, Operation operation) implements Conclusion, OfOperation {}
@@ -82,7 +92,7 @@ public sealed interface Conclusion extends Claim {
     /** A fault altered the answer on its way to the client. */
     record Altered(long atNanos, Operation operation) implements Conclusion, OfOperation {}
 
-    /** A single copy could not have given an answer, and the trace does not show how the store came to give it. */
+    /** A single copy could not have given an answer. */
     record Unexplained(
             long atNanos, Operation operation, @Nullable Value item)
             implements Conclusion, OfOperation {}

@@ -28,8 +28,7 @@ record ConclusionSentences(Notation say) {
             return lost(lost);
         } else if (conclusion instanceof Conclusion.Stormed stormed) {
             return stormed(stormed);
-        } else if (conclusion instanceof Conclusion.DoneAgain again) {
-            return "So one request took effect " + Notation.times(again.count()) + ".";
+        
         } else if (conclusion instanceof Conclusion.WrongStep wrong) {
             return wrong.reason() + " That breaks the rule " + wrong.rule() + ".";
         } else if (conclusion instanceof Conclusion.Broken broken) {
@@ -99,7 +98,7 @@ record ConclusionSentences(Notation say) {
                 .flatMap(way -> way.faults().stream())
                 .anyMatch(other ->
                         !other.equals(strike) && Notation.faultAt(other).equals(name));
-        return ambiguous ? name + " (" + strike.what() + ")" : name;
+        return ambiguous ? name + " (" + strike.description().label() + ")" : name;
     }
 
     private String lost(Conclusion.Lost lost) {
@@ -146,6 +145,14 @@ record ConclusionSentences(Notation say) {
                     + " before the " + (operation.isRead() ? "read" : "operation") + " began.";
         } else if (conclusion instanceof Conclusion.WentBack back) {
             return "So " + client + wentBack(back, operation, back.before()) + ".";
+        } else if (conclusion instanceof Conclusion.TookEffectLate late) {
+            return "So " + operation.command().text() + " appeared after " + client
+                    + " had given up, and after " + say.name(late.missed().client()) + " had not found it.";
+        } else if (conclusion instanceof Conclusion.Diverged diverged) {
+            return "So the replicas still disagreed about " + key + ", "
+                    + SimTime.length(diverged.quietNanos()) + " after its last change.";
+        } else if (conclusion instanceof Conclusion.DoneAgain again) {
+            return "So one request took effect " + Notation.times(again.count()) + ".";
         } else if (conclusion instanceof Conclusion.Apart) {
             return "So each was answered by a node that did not have the other.";
         } else if (conclusion instanceof Conclusion.Altered) {
@@ -165,7 +172,7 @@ record ConclusionSentences(Notation say) {
                             : found
                                     ? Notation.answer(operation, unexplained.item())
                                     : "that " + key + " had no value")
-                    + ", which does not fit the other answers. The trace does not show why.";
+                    + ", which does not fit the other answers.";
         } else if (conclusion instanceof Conclusion.Empty empty) {
             return "So " + client + " found no " + key + ": "
                     + say.name(empty.deletion().client()) + " had deleted it."

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.Reason;
+
 import dev.anachron.base.Action;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
@@ -21,8 +23,7 @@ public sealed interface Copy extends Claim {
     record Holders(long atNanos, Change change, List<NodeId> with, List<NodeId> without)
             implements Copy {}
 
-    /** No node took a change, and these had versions with greater numbers. */
-    record Outnumbered(long atNanos, Change change, List<NodeId> nodes) implements Copy {}
+    
 
     /** A node did not have a change. */
     record Lacked(long atNanos, Change change, NodeId node) implements Copy {}
@@ -35,8 +36,7 @@ public sealed interface Copy extends Claim {
     record Behind(long atNanos, Change change, NodeId node, Version applied, boolean logged)
             implements Copy {}
 
-    /** None of the replicas that a node had heard had a change. */
-    record Heard(long atNanos, Change change, NodeId node, List<NodeId> replicas) implements Copy {}
+    
 
     /** A node began to lead with a log that lacked a change and ended with this entry. */
     record ElectedWithout(long atNanos, Change change, NodeId node, Version last) implements Copy {}
@@ -77,10 +77,81 @@ public sealed interface Copy extends Claim {
     /** A node that had removed an item got the copy of another node that still had it. Afterwards it had the item again. */
     record Merged(long atNanos, Delivered message, long sentNanos, Value item) implements Copy {}
 
-    /** A node executed one request as several entries. */
-    record Repeated(long atNanos, List<Noted> applied) implements Copy {}
+    
 
     /** After its last restart, a node that had executed a write of a committed transaction did not have it. */
     record TransactionGone(long atNanos, Operation operation, int number, NodeId node, Action write)
             implements Copy, OfOperation {}
+
+
+    /** A node still led, although a message from the epoch of a later leader had reached it. */
+    record LedOn(long atNanos, Noted own, Noted later, Delivered message) implements Copy {}
+
+    /** The wall clock of a node was this far ahead. */
+    record ClockError(long atNanos, NodeId node, long errorNanos) implements Copy {}
+
+    /**
+     * The node that had answered a change crashed, and had saved nothing since the change began.
+     *
+     * @param silent whether it had sent nothing to other nodes either
+     */
+    record Unsaved(long atNanos, Operation operation, NodeId node, boolean silent) implements Copy, OfOperation {}
+
+    /** A node that notes no versions said how it treated the message of another one. */
+    record Decided(long atNanos, Reason reason) implements Copy {}
+
+    /** A claim about the versions in a store without a leader. */
+    sealed interface OfVersions extends Copy {}
+
+    /** A node gave a change its version. */
+    record Stamped(long atNanos, Stamp stamp) implements OfVersions {}
+
+    /**
+     * A change lost against one whose number was not smaller.
+     *
+     * @param nodes those that held the winner and not the loser; empty if this is not known
+     */
+    record Outnumbered(long atNanos, Stamp loser, Stamp winner, List<NodeId> nodes) implements OfVersions {}
+
+    /** A node that had stored one write got another one later, and kept only that. */
+    record KeptLast(long atNanos, NodeId node, Stamp first, Stamp last) implements OfVersions {}
+
+    /**
+     * A coordinator acknowledged a change.
+     *
+     * @param replicas the nodes that had confirmed it by then, and the coordinator if it had stored it
+     * @param hints those of them that only kept it for another node
+     * @param others the versions of the other nodes then; empty in a large cluster
+     */
+    record Confirmed(long atNanos, Fact.Written write, NodeId node, List<NodeId> replicas, List<NodeId> hints,
+            List<HeldVersion> others) implements OfVersions {}
+
+    /**
+     * A node answered a read from the answers of replicas.
+     *
+     * @param others the versions of the other nodes then; empty in a large cluster
+     */
+    record Heard(long atNanos, Operation operation, Change change, NodeId node, List<HeldVersion> replicas,
+            List<HeldVersion> others) implements OfVersions, OfOperation {}
+
+    /** A node discarded its hint of a change that no replica had stored. */
+    record HintDiscarded(long atNanos, Fact.Written write, NodeId node) implements OfVersions {}
+
+    /** A claim about the request of a client and its answers. */
+    sealed interface OfRequest extends Copy, OfOperation {}
+
+    /** A node executed a request, for the first time in the cluster or again. */
+    record Executed(long atNanos, Operation operation, NodeId node, Version version, boolean again) implements OfRequest {}
+
+    /** A client had no result yet, and sent its request again. */
+    record Retried(long atNanos, Operation operation, NodeId node) implements OfRequest {}
+
+    /** A client stopped waiting, and did not learn the outcome. */
+    record GaveUp(long atNanos, Operation operation) implements OfRequest {}
+
+    /** A client accepted the answer that these nodes had given alike, all of them Byzantine. */
+    record Believed(long atNanos, Operation operation, List<NodeId> nodes) implements OfRequest {}
+
+    /** From this moment on, honest nodes' answers with another value reached a client that had accepted one. */
+    record Contradicted(long atNanos, Operation operation, List<NodeId> nodes, Value value) implements OfRequest {}
 }

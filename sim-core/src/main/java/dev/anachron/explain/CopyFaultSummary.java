@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
 import java.util.Comparator;
 import dev.anachron.base.Enumerations;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -50,22 +53,21 @@ final class CopyFaultSummary {
         return named.contains(strike.description().type());
     }
 
-    /** The mechanism, after the needed faults that it does not name. */
-    String afterOthers(String mechanism) {
+    /** The mechanism, and the needed faults that it does not name. */
+    String withOthers(String mechanism) {
         List<String> others = way().stream()
                 .flatMap(way -> Stream.concat(
                         way.faults().stream().filter(one -> !isNamed(one)).map(this::fault),
                         way.clocks().stream()
                                 .filter(node -> !named.contains(FaultType.CLOCK))
-                                .map(node -> "a clock error of " + say.name(node))))
+                                .map(node -> "the wrong clock of " + say.name(node))))
                 .distinct()
                 .toList();
         if (others.isEmpty()) {
             return mechanism;
         }
-        return "after "
-                + (others.size() > FAULTS_AT_MOST ? "several faults" : Enumerations.all(others))
-                + ", " + mechanism;
+        return mechanism + (others.size() == 1 ? "; the trigger was " : "; the triggers were ")
+                + (others.size() > FAULTS_AT_MOST ? "several faults" : Enumerations.all(others));
     }
 
     private String fault(FaultChanged strike) {
@@ -105,7 +107,11 @@ final class CopyFaultSummary {
                 return "a partition had cut " + to + " off from " + say.names(some.by());
             }
         }
-        String noun = some.purpose() == Path.Purpose.ANSWER ? "answer" : "message";
+        String noun = switch (some.purpose()) {
+            case REQUEST -> "request";
+            case ANSWER -> "answer";
+            case OTHER -> "message";
+        };
         String what = (some.count() == 1 ? "the " + noun : noun + "s") + " from "
                 + say.names(some.by()) + " to " + to;
         String were = what + Notation.were(some.count());
@@ -118,5 +124,34 @@ final class CopyFaultSummary {
                     ? what + " took " + SimTime.length(some.tookNanos())
                     : were + " still under way";
         };
+    }
+
+
+    boolean needsClock() {
+        return needs(FaultType.CLOCK) || way().filter(way -> !way.clocks().isEmpty()).isPresent();
+    }
+
+
+    /** A node's name, with the fault that kept the others' messages from it. */
+    String isolated(NodeId node) {
+        for (Path.Messages some : story.all(Path.Messages.class).toList()) {
+            FaultChanged fault = some.fault();
+            boolean paused = some.end() == Path.End.RECEIVER_PAUSED && some.to().contains(node);
+            if (fault != null && (paused || (fault.description().type() == FaultType.PARTITION
+                    && Tally.union(some.by(), some.to()).contains(node)))) {
+                mention(fault.description().type());
+                return say.name(node) + (paused ? ", back from a pause," : ", cut off by a partition,");
+            }
+        }
+        return say.name(node);
+    }
+
+    /** {@code after n1 had crashed}, for the last crash up to a moment; empty for none. */
+    String afterCrash(long untilNanos) {
+        Optional<Step.Processes> crash = story.all(Step.Processes.class)
+                .filter(some -> some.change() == ProcessChanged.Change.CRASHED && some.atNanos() <= untilNanos)
+                .reduce((one, later) -> later);
+        crash.ifPresent(unused -> mention(FaultType.CRASH));
+        return crash.map(some -> " after " + say.names(some.nodes()) + " had crashed").orElse("");
     }
 }

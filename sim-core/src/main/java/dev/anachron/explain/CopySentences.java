@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.base.SimTime;
+
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
@@ -21,9 +24,10 @@ record CopySentences(Notation say) {
                     + (holders.without().isEmpty()
                             ? "."
                             : ", " + say.names(holders.without()) + " did not.");
-        } else if (copy instanceof Copy.Outnumbered none) {
-            return "No node had kept " + say.change(none.change()) + ": " + say.names(none.nodes())
-                    + " had a version with a greater number.";
+        } else if (copy instanceof Copy.OfVersions claim) {
+            return new VersionSentences(say).of(claim);
+        } else if (copy instanceof Copy.OfRequest claim) {
+            return new RequestSentences(say).of(claim);
         } else if (copy instanceof Copy.Lacked lacked) {
             return say.name(lacked.node()) + " did not have " + say.own(lacked.change()) + " then.";
         } else if (copy instanceof Copy.Behind behind) {
@@ -34,8 +38,15 @@ record CopySentences(Notation say) {
                     + (behind.applied().equals(Version.NONE)
                             ? "not executed any entry yet."
                             : "executed the log only up to " + say.entry(behind.applied()) + ".");
-        } else if (copy instanceof Copy.Heard heard) {
-            return heard(heard);
+        } else if (copy instanceof Copy.LedOn led) {
+            return ledOn(led);
+        } else if (copy instanceof Copy.ClockError clock) {
+            return "By then the clock of " + say.name(clock.node()) + " was " + error(clock.errorNanos()) + ".";
+        } else if (copy instanceof Copy.Unsaved unsaved) {
+            return "Since " + say.own(unsaved.operation()) + ", " + say.name(unsaved.node())
+                    + " had saved nothing to its disk" + (unsaved.silent() ? " and sent nothing to another node." : ".");
+        } else if (copy instanceof Copy.Decided decided) {
+            return Notation.capitalised(decision(decided)) + ".";
         } else if (copy instanceof Copy.ElectedWithout without) {
             return "The log of " + say.name(without.node())
                     + (without.last().equals(Version.NONE)
@@ -71,17 +82,7 @@ record CopySentences(Notation say) {
             return node + " got the copy of " + say.name(merged.message().from())
                     + ", which still had " + merged.item().text() + ". After the merge, " + node
                     + " had it again.";
-        } else if (copy instanceof Copy.Repeated repeated) {
-            List<Fact.Apply> all = repeated.applied().stream()
-                    .map(noted -> (Fact.Apply) noted.fact())
-                    .toList();
-            return say.name(repeated.applied().get(0).node()) + " had executed "
-                    + all.get(0).content().text() + " " + Notation.times(all.size())
-                    + ", as entries "
-                    + all.stream()
-                            .map(apply -> apply.entry().toString())
-                            .collect(Collectors.joining(", "))
-                    + ".";
+        
         }
         Copy.TransactionGone gone = (Copy.TransactionGone) copy;
         return "The disk of " + say.name(gone.node()) + " did not have T" + gone.number() + "'s "
@@ -104,16 +105,6 @@ record CopySentences(Notation say) {
                 + " into its log as " + say.entry(change.version()) + ".";
     }
 
-    private String heard(Copy.Heard heard) {
-        int replicas = heard.replicas().size();
-        String lacked = heard.replicas().equals(List.of(heard.node()))
-                ? " looked only at its own copy, which did not have "
-                : " had the answers of " + say.names(heard.replicas())
-                        + (replicas == 1
-                                ? ", which did not have "
-                                : replicas == 2 ? ": neither had " : ": none of them had ");
-        return say.name(heard.node()) + lacked + say.change(heard.change()) + ".";
-    }
 
     private String gone(Copy.Gone gone) {
         String nodes = say.names(gone.nodes());
@@ -140,5 +131,23 @@ record CopySentences(Notation say) {
                 + (noted.fact() instanceof Fact.Append append
                         ? ": " + append.content().text()
                         : "") + ".";
+    }
+
+
+    private String ledOn(Copy.LedOn led) {
+        return say.name(led.own().node()) + " went on leading " + Roles.reign((Fact.Role) led.own().fact())
+                + ", although " + say.name(led.message().from()) + "'s " + led.message().message().type()
+                + " had reached it at " + SimTime.moment(led.message().atNanos()) + ", after "
+                + say.name(led.later().node()) + " had begun to lead " + Roles.reign((Fact.Role) led.later().fact()) + ".";
+    }
+
+    String decision(Copy.Decided decided) {
+        return "when " + say.name(decided.reason().node()) + " heard from " + say.name(decided.reason().party())
+                + ", " + decided.reason().why();
+    }
+
+    /** {@code 500 ms ahead}. */
+    static String error(long aheadNanos) {
+        return SimTime.length(Math.abs(aheadNanos)) + (aheadNanos > 0 ? " ahead" : " behind");
     }
 }

@@ -23,7 +23,15 @@ record CopySummary(Notation say) implements Summary {
         }
         Claims claims = new Claims(story);
         CopyFaultSummary faults = new CopyFaultSummary(say, claims);
-        return new ReplicationSummary(say, claims, faults).cause().map(faults::afterOthers);
+        VersionSummary versions = new VersionSummary(say, claims, faults);
+        ReplicationSummary replication = new ReplicationSummary(say, claims, faults);
+        // A decision explains more than a loss, and a loss more than the lack that follows it.
+        return new RequestSummary(say, claims, faults).cause()
+                .or(versions::conflict)
+                .or(replication::loss)
+                .or(versions::quorum)
+                .or(replication::lag)
+                .map(faults::withOthers);
     }
 
     private @Nullable String outcome(Conclusion conclusion) {
@@ -42,7 +50,12 @@ record CopySummary(Notation say) implements Summary {
             return returned.item().text() + " came back after "
                     + say.name(returned.removal().client()) + " had removed it";
         } else if (conclusion instanceof Conclusion.DoneAgain again) {
-            return "one request took effect " + Notation.times(again.count());
+            return say.own(again.operation()) + " took effect " + Notation.times(again.count());
+        } else if (conclusion instanceof Conclusion.TookEffectLate late) {
+            return say.own(late.operation()) + " appeared after it had timed out and " + got(late.missed(), null);
+        } else if (conclusion instanceof Conclusion.Diverged diverged) {
+            return "the replicas still disagreed " + SimTime.length(diverged.quietNanos()) + " after the last change ("
+                    + got(diverged.other(), null) + ", " + got(diverged.operation(), null) + ")";
         } else if (conclusion instanceof Conclusion.Unwritten unwritten) {
             return got(unwritten.operation(), null) + ", which no client had written";
         } else if (conclusion instanceof Conclusion.Altered altered) {

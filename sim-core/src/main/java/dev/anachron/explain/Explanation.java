@@ -3,6 +3,7 @@ package dev.anachron.explain;
 import dev.anachron.check.lock.MutualExclusion;
 
 import dev.anachron.spi.Fact;
+import dev.anachron.check.measure.BelatedWrites;
 
 import dev.anachron.base.Shards;
 import dev.anachron.base.Value;
@@ -158,6 +159,10 @@ public final class Explanation {
             return EmptyReadStory.of(new EmptyReads().errors(story.part), story);
         } else if (subject.equals(ReturnedItems.NAME) && blamed.size() == 2) {
             return ReturnedItemStory.of(blamed.get(0), blamed.get(1), story);
+        } else if (subject.equals(BelatedWrites.NAME) && blamed.size() == 3) {
+            return LateWriteStory.of(blamed.get(0), blamed.get(1), blamed.get(2), story);
+        } else if (subject.equals("convergence") && blamed.size() == 2) {
+            return DivergenceStory.of(blamed.get(0), blamed.get(1), story);
         }
         List<Claim> special = blamed.isEmpty() ? ofHoldsOrOrders(facts, story) : ofLockOrWatch(blamed, story);
         if (!special.isEmpty()) {

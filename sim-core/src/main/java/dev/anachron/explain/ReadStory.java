@@ -1,5 +1,13 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.Reason;
+
+import dev.anachron.trace.FaultType;
+
+import dev.anachron.check.invariant.Durability;
+
+import java.util.function.UnaryOperator;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
@@ -46,10 +54,15 @@ final class ReadStory {
      * @param blamed all operations of the verdict
      */
     static List<Claim> of(Operation answer, List<Operation> blamed, StoryBuilder story) {
-        return new ReadStory(story, answer).tell(blamed);
+        return new ReadStory(story, answer).tell(blamed, UnaryOperator.identity());
     }
 
-    private List<Claim> tell(List<Operation> blamed) {
+    /** The same steps with another conclusion. */
+    static List<Claim> of(Operation answer, List<Operation> blamed, Conclusion conclusion, StoryBuilder story) {
+        return new ReadStory(story, answer).tell(blamed, usual -> conclusion);
+    }
+
+    private List<Claim> tell(List<Operation> blamed, UnaryOperator<Conclusion> ending) {
         long answeredNanos = exchange.answeredNanos();
         if (exchange.wasAltered(story.trace())) {
             story.add(new Step.Asked(answer.invokedNanos(), answer, null));
@@ -65,10 +78,20 @@ final class ReadStory {
                 .mapToLong(Operation::invokedNanos)
                 .reduce(answer.invokedNanos(), Math::min);
         Change change = missed.change();
-        if (change != null) {
+        if (BelievedAnswers.tell(answer, story)) {
+            story.add(new Step.Asked(answer.invokedNanos(), answer, null));
+            return story.end(sinceNanos, answer.returnedNanos(),
+                    conclusion instanceof Conclusion.Unwritten
+                            ? new Conclusion.Unwritten(story.latestNanos(0), answer)
+                            : new Conclusion.Unexplained(story.latestNanos(0), answer, missed.item()));
+        }
+        Optional<Conclusion> repeated = RetryStory.tell(answer, blamed, missed, story);
+        if (repeated.isPresent()) {
+            return story.end(sinceNanos, repeated.get().atNanos(), repeated.get());
+        } else if (change != null) {
             sinceNanos = follow(change);
         } else {
-            conclusion = tellWithoutChange(blamed, conclusion);
+            tellWithoutChange(blamed);
         }
         List<Operation> reads = blamed.stream()
                 .filter(one -> one.ok()
@@ -77,10 +100,12 @@ final class ReadStory {
                         && one.invokedNanos() < answeredNanos)
                 .toList();
         StoryBuilder.last(reads, OTHER_READS_AT_MOST)
-                .forEach(read -> story.add(
-                        new Step.Seen(read.returnedNanos(), read, missed.item(), sources(read))));
+                .forEach(read -> tellOther(read, missed));
         tellExchange(missed.item());
-        return story.end(sinceNanos, answeredNanos, conclusion);
+        if (conclusion instanceof Conclusion.Unexplained odd) {
+            conclusion = new Conclusion.Unexplained(story.latestNanos(odd.atNanos()), answer, odd.item());
+        }
+        return story.end(sinceNanos, answeredNanos, ending.apply(conclusion));
     }
 
     private void tellExchange(@Nullable Value item) {
@@ -113,12 +138,18 @@ final class ReadStory {
         Stream.ofNullable(exchange.completed()).forEach(story::goBackFrom);
     }
 
-    /** The replicas that gave a node the version with which it answered. */
-    private List<NodeId> sources(Operation read) {
-        return Exchange.of(read, story.trace()).heard().stream()
+    /** Tells of another read of the verdict, and from which replicas it had its answer. */
+    private void tellOther(Operation read, MissedChange missed) {
+        Exchange its = Exchange.of(read, story.trace());
+        List<NodeId> sources = its.heard().stream()
                 .filter(heard -> heard.version().equals(read.version()))
                 .map(Fact.Served.Heard::replica)
                 .toList();
+        Change change = missed.change();
+        if (change != null && change.version().equals(read.version())) {
+            new QuorumSets(story, change).tellHeard(read, its);
+        }
+        story.add(new Step.Seen(read.returnedNanos(), read, missed.item(), sources));
     }
 
     /** Follows the change up to the answer; returns when it was made. */
@@ -138,7 +169,7 @@ final class ReadStory {
                 concerned.stream()
                         .filter(node -> !copies.gains.containsKey(node))
                         .toList(),
-                answeredNanos);
+ answeredNanos, exchange.heard().isEmpty());
         return paths.madeNanos(answer.invokedNanos());
     }
 
@@ -146,7 +177,11 @@ final class ReadStory {
     private List<NodeId> ofLog(Change change, ChangePaths paths) {
         long answeredNanos = exchange.answeredNanos();
         ReplicaState state = paths.copies.states.get(server);
-        if (tellUnaware(server, answeredNanos, story) || state == null) {
+        tellClock();
+        if (FormerLeader.tell(server, answeredNanos, story)) {
+            return List.of(server);
+        } else if (state == null) {
+            paths.tellLosses(server::equals);
             return List.of(server);
         }
         Copy.ElectedWithout usurper = paths.copies.usurper;
@@ -155,9 +190,14 @@ final class ReadStory {
                 && !paths.copies.holders().contains(server)) {
             paths.tellUsurper();
             paths.tellLosses(node -> true);
+            Stream.ofNullable(change.operation()).forEach(told -> paths.tellHolders(told.returnedNanos()));
         } else if (!paths.tellLosses(server::equals)
                 && state.applied().position() < change.version().position()
                 && story.trace().events().hasNoted(Fact.Apply.class)) {
+            RoleSpan role = story.timeline().role(server, answeredNanos);
+            if (role != null && role.leads()) {
+                story.state(role.began());
+            }
             story.add(new Copy.Behind(
                     answeredNanos,
                     change,
@@ -177,18 +217,24 @@ final class ReadStory {
         List<NodeId> asked =
                 exchange.heard().stream().map(Fact.Served.Heard::replica).toList();
         List<NodeId> lacking = asked.isEmpty() ? List.of(server) : asked;
-        paths.tellHolders(knownNanos);
+        
         paths.tellLosses(
                 node -> lacking.contains(node) || paths.copies.holders().isEmpty());
+        paths.tellHolders(knownNanos);
+        boolean hadIt = asked.isEmpty()
+                ? paths.copies.holders().contains(server)
+                : exchange.heard().stream().anyMatch(heard -> versions.covers(heard.version()));
+        if (hadIt || (told != null && Durability.lost(story.part).contains(told))) {
+            paths.tellEarlierWinner(write -> write.version().equals(answer.version()));
+        }
         paths.tellOlder(knownNanos, answer.version()::equals);
+        tellLoweredGuarantee();
         if (asked.isEmpty()
                 && !paths.copies.holders().contains(server)
                 && story.part.shard().nodes().contains(server)) {
             story.add(new Copy.Lacked(answeredNanos, change, server));
-        } else if (!asked.isEmpty()
-                && exchange.heard().stream().noneMatch(heard -> versions.covers(heard.version()))) {
-            story.add(new Copy.Heard(answeredNanos, change, server, asked));
         }
+        new QuorumSets(story, change).tellHeard(answer, exchange);
         Noted made = versions.made();
         Noted writing = made == null ? null : ringStep(made.node(), made.atNanos());
         Noted reading = ringStep(server, answeredNanos);
@@ -206,53 +252,41 @@ final class ReadStory {
         return last;
     }
 
-    /** Tells that a node still led although another one led a later epoch; returns whether that is so. */
-    static boolean tellUnaware(NodeId node, long atNanos, StoryBuilder story) {
-        RoleSpan own = story.timeline().role(node, atNanos);
-        if (own == null || !own.leads()) {
-            return false;
-        }
-        Optional<Noted> later = story.timeline().leaderships().stream()
-                .filter(led -> led.fromNanos() <= atNanos && led.epoch() > own.epoch())
-                .max(Comparator.comparingLong(RoleSpan::epoch))
-                .map(Span::began);
-        later.ifPresent(election -> {
-            story.state(election);
-            story.add(new Step.Unaware(atNanos, own.began(), election));
-        });
-        return later.isPresent();
+
+    static void tellUnaware(NodeId node, long atNanos, StoryBuilder story) {
+        FormerLeader.tell(node, atNanos, story);
     }
 
-    /** An answer that missed nothing may show too much: a request that was executed twice, or siblings. */
-    private Conclusion tellWithoutChange(List<Operation> blamed, Conclusion otherwise) {
-        String key = answer.command().key();
-        long untilNanos = blamed.stream()
-                .mapToLong(Operation::latestEffectNanos)
-                .reduce(answer.returnedNanos(), Math::max);
-        Map<Described, SortedMap<Version, Noted>> byContent = new LinkedHashMap<>();
-        for (Noted noted : story.trace().events().noted(Fact.Apply.class)) {
-            Fact.Apply apply = (Fact.Apply) noted.fact();
-            Command command = apply.command();
-            if (noted.node().equals(server)
-                    && noted.atNanos() <= untilNanos
-                    && apply.effective()
-                    && command != null
-                    && !command.readsOnly()
-                    && command.key().equals(key)) {
-                byContent
-                        .computeIfAbsent(apply.content(), unused -> new TreeMap<>())
-                        .putIfAbsent(apply.entry(), noted);
-            }
+    /** A lease or a bound on staleness is only as good as the clock that measures it. */
+    private void tellClock() {
+        long atNanos = exchange.answeredNanos();
+        long errorNanos = Stamps.clock(server, atNanos, story.trace()).wall().errorAt(atNanos);
+        boolean needed = story.causes.ways().stream().anyMatch(way -> way.clocks().contains(server))
+                || (story.causes.known() && story.strikes(0, atNanos).stream()
+                        .anyMatch(strike -> strike.began().description().type() == FaultType.CLOCK));
+        if (needed && errorNanos != 0 && story.trace().events().hasNoted(Fact.Role.class)) {
+            story.add(new Copy.ClockError(atNanos, server, errorNanos));
         }
-        List<Noted> repeated = byContent.values().stream()
-                .filter(entries -> entries.size() > 1)
-                .findFirst()
-                .map(entries -> List.copyOf(entries.values()))
-                .orElse(List.of());
-        if (!repeated.isEmpty() && otherwise instanceof Conclusion.Unexplained) {
-            story.add(new Copy.Repeated(repeated.get(repeated.size() - 1).atNanos(), repeated));
-            return new Conclusion.DoneAgain(
-                    story.latestNanos(answer.returnedNanos()), repeated.size());
+    }
+
+    /** A node that stops waiting for others says so. */
+    private void tellLoweredGuarantee() {
+        Reasons.between(story.trace(), answer.invokedNanos(), exchange.answeredNanos()).stream()
+                .filter(reason -> reason.kind() == Reason.Kind.REFUSES && reason.node().equals(server) && reason.party().equals(server))
+                .reduce((one, later) -> later)
+                .ifPresent(reason -> story.add(Reasons.claim(reason, "")));
+    }
+
+    /** An answer that missed nothing may show siblings, or the result of a wrong merge. */
+    private void tellWithoutChange(List<Operation> blamed) {
+        String key = answer.command().key();
+        UnnotedLosses unnoted = new UnnotedLosses(story);
+        if (unnoted.applies()) {
+            unnoted.tellMerge(key, 0, exchange.answeredNanos(), reason -> true);
+            blamed.stream()
+                    .filter(one -> one.ok() && !one.isRead() && !one.equals(answer) && !one.precedes(answer))
+                    .limit(1)
+                    .forEach(one -> story.add(RetryStory.result(one)));
         }
         List<Value> siblings =
                 answer.value() instanceof Value.Siblings all ? all.values() : List.of();
@@ -265,6 +299,6 @@ final class ReadStory {
                 .toList()) {
             new ChangePaths(story, Change.of(change), exchange.answeredNanos()).tellMade();
         }
-        return otherwise;
+        
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Value;
+
 import dev.anachron.base.Command;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
@@ -14,27 +16,57 @@ import java.util.stream.Stream;
 /** The cause of a story in which a change did not reach a node, or a node lost it. */
 record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
 
-    /** The first mechanism that the story has; a loss explains more than the lack that follows it. */
-    Optional<String> cause() {
+    /** A change of leaders, a restart or another way in which nodes lost the change. */
+    Optional<String> loss() {
         return story.first(Step.Unaware.class).map(this::unaware)
+                .or(() -> story.first(Copy.LedOn.class).map(this::ledOn))
                 .or(this::rivals)
+                .or(() -> story.first(Copy.Unsaved.class).map(this::unsaved))
                 .or(this::restart)
                 .or(() -> story.first(Copy.ElectedWithout.class).map(this::failover))
                 .or(() -> story.first(Copy.Gone.class).map(this::gone))
                 .or(() -> story.first(Copy.InPlace.class).map(this::inPlace))
-                .or(() -> story.first(Step.ForeignMarker.class).map(this::marker))
+                ;
+    }
+
+    /** Why a node did not have the change yet. */
+    Optional<String> lag() {
+        return story.first(Step.ForeignMarker.class).map(this::marker)
                 .or(() -> story.first(Copy.Behind.class).map(this::behind))
                 .or(() -> story.first(Copy.Lacked.class).map(this::lacked))
                 .or(faults::messages)
-                .or(this::source);
+                .or(this::source)
+.or(this::separately);
     }
 
     private String unaware(Step.Unaware unaware) {
-        String node = say.name(unaware.own().node());
-        String successor = say.name(unaware.later().node());
-        return faults.messages().map(clause -> clause + ", and ").orElse("") + node
-                + ", unaware of the new " + role(unaware.later()) + " " + successor + ", still "
+        return faults.isolated(unaware.own().node()) + " did not know of the new " + role(unaware.later()) + " "
+                + say.name(unaware.later().node()) + " and" + clock().map(clock -> ", " + clock + ",").orElse("") + " still "
                 + (story.has(Conclusion.Lost.class) ? "accepted writes" : "answered" + from());
+    }
+
+    private Optional<String> clock() {
+        Optional<Copy.ClockError> error = story.first(Copy.ClockError.class);
+        error.ifPresent(unused -> faults.mention(FaultType.CLOCK));
+        return error.map(clock -> "with a clock " + CopySentences.error(clock.errorNanos()));
+    }
+
+    private String ledOn(Copy.LedOn led) {
+        NodeId node = led.own().node();
+        return faults.isolated(node) + " still " + (story.has(Conclusion.Lost.class) ? "accepted writes" : "answered")
+                + " although " + say.name(led.later().node()) + " had become " + role(led.later())
+                + story.all(Path.Refused.class)
+                        .filter(refused -> refused.by().equals(List.of(node)))
+                        .findFirst()
+                        .map(refused -> " (" + refused.why() + ")")
+                        .orElse("");
+    }
+
+    private String unsaved(Copy.Unsaved unsaved) {
+        faults.mention(FaultType.CRASH);
+        faults.mention(FaultType.RESTART);
+        return say.name(unsaved.node()) + " crashed without having saved " + unsaved.operation().command().text()
+                + " to its disk" + (unsaved.silent() ? " or told another node" : "");
     }
 
     private static String role(Noted noted) {
@@ -63,7 +95,13 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
             return Optional.empty();
         }
         String disks = (nodes.size() == 1 ? "the disk of " : "the disks of ") + say.names(nodes);
-        String then = story.first(Copy.ElectedWithout.class).map(one -> ", and " + tookOver(one)).orElse("");
+        String then = story.first(Copy.ElectedWithout.class)
+                .filter(one -> !nodes.contains(one.node()))
+                .map(one -> ", and " + tookOver(one))
+                .or(() -> story.first(Copy.Confirmed.class)
+                        .filter(write -> nodes.containsAll(write.replicas()))
+                        .map(write -> ", and no other node had confirmed it"))
+                .orElse("");
         if (faults.needs(FaultType.POWER_CUT) && !faults.needs(FaultType.DISK)) {
             faults.mention(FaultType.POWER_CUT);
             return Optional.of("the write had not yet been synced to " + disks + " when the power failed" + then);
@@ -89,7 +127,7 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
     }
 
     private String tookOver(Copy.ElectedWithout without) {
-        return say.name(without.node()) + " took over without it";
+        return say.name(without.node()) + " took over without it" + faults.afterCrash(without.atNanos());
     }
 
     private String gone(Copy.Gone gone) {
@@ -121,7 +159,7 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
                         .map(noted -> "the new " + role(noted) + " ")
                         .orElse("the replica ")
                 + say.name(behind.node());
-        return node + " answered before it had "
+        return node + clock().map(clock -> ", " + clock + ",").orElse("") + " answered before it had "
                 + (behind.logged() ? "executed the write, which was already in its log" : "the write")
                 + faults.obstacle();
     }
@@ -155,5 +193,14 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
                 .filter(served -> served.heard().isEmpty())
                 .map(served -> " from " + served.how().prose())
                 .orElse("");
+    }
+
+
+    private Optional<String> separately() {
+        return story.first(Step.Answered.class).flatMap(one -> story.all(Step.Completed.class)
+                .filter(other -> !one.operation().isRead() && !other.server().equals(one.server()))
+                .findFirst()
+                .map(other -> say.name(one.server()) + " answered it, while another node, " + say.name(other.server())
+                        + ", answered " + say.own(other.operation()) + " with " + Value.brief(other.operation().value())));
     }
 }

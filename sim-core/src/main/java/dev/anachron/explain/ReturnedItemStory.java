@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.Reason;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
@@ -23,6 +25,10 @@ final class ReturnedItemStory {
         story.add(new Step.Acknowledged(removal.returnedNanos(), removal));
         merge(removal, item, read.returnedNanos(), story).ifPresent(merge -> {
             story.add(merge);
+            Reasons.between(story.trace(), merge.atNanos(), read.returnedNanos()).stream()
+                    .filter(reason -> reason.cause() == merge.message().number() && reason.kind() == Reason.Kind.REFUSES)
+                    .findFirst()
+                    .ifPresent(reason -> story.add(new Copy.Decided(reason.atNanos(), reason)));
             story.goBackFrom(merge.message());
         });
         story.add(new Step.Seen(read.returnedNanos(), read, item, List.of()));

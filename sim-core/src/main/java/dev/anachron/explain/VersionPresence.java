@@ -62,7 +62,7 @@ final class VersionPresence implements Copies.Presence {
     }
 
     /** Whether replicas merge it into what they have, so that no later version drops it. */
-    private boolean merges() {
+    boolean merges() {
         return made != null
                 && made.fact() instanceof Fact.Written written
                 && written.madeOf() == null

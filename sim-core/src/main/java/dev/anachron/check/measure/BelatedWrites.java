@@ -1,5 +1,12 @@
 package dev.anachron.check.measure;
 
+import java.util.ArrayList;
+
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.history.History;
+
+import dev.anachron.check.CountedErrors;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -19,17 +26,46 @@ import java.util.Map;
  * unknown. Strict linearizability does not (Aguilera and Frølund, "Strict linearizability and the
  * power of aborting", 2003).
  */
-public final class BelatedWrites extends AbstractMeasure {
+public final class BelatedWrites extends AbstractMeasure implements CountedErrors {
+
+    public static final String NAME = "belated-writes";
     public BelatedWrites() {
-        super(
-                "belated-writes",
+        super(NAME,
                 "How many writes took effect late: their client had given up, a read did not find them, and"
                         + " a later read did.");
     }
 
-    /** Goes back through time, so that each read is looked at once. */
     @Override
     public double measure(Dossier run) {
+        return errors(run).size();
+    }
+
+    @Override
+    public List<Evidence> example(Dossier run) {
+        return errors(run).stream().findFirst().map(write -> example(write, run.history())).orElse(List.of());
+    }
+
+    /** The write, a read that did not find it, and a later one that did. */
+    private static List<Evidence> example(Operation write, History history) {
+        Value value = written(write.command());
+        List<Operation> reads = history.operations().stream()
+                .filter(one -> one.ok() && one.isRead() && one.invokedNanos() > write.returnedNanos()
+                        && one.command().key().equals(write.command().key()))
+                .toList();
+        Operation missed = reads.stream()
+                .filter(read -> !read.value().equals(value))
+                .min(Comparator.comparingLong(Operation::returnedNanos))
+                .orElseThrow();
+        Operation found = reads.stream()
+                .filter(read -> read.value().equals(value) && read.invokedNanos() > missed.returnedNanos())
+                .findFirst()
+                .orElseThrow();
+        return List.of(Evidence.of(write), Evidence.of(missed), Evidence.of(found));
+    }
+
+    /** Goes back through time, so that each read is looked at once. */
+    @Override
+    public List<Operation> errors(Dossier run) {
         List<Operation> operations = run.history().operations();
         List<Operation> doubtful = operations.stream()
                 .filter(operation -> operation.outcome() == Outcome.INFO
@@ -38,7 +74,7 @@ public final class BelatedWrites extends AbstractMeasure {
                 .toList();
         Map<String, Later> later = new LinkedHashMap<>();
         int next = operations.size() - 1;
-        int belated = 0;
+        List<Operation> belated = new ArrayList<>();
         for (Operation write : doubtful) {
             while (next >= 0 && operations.get(next).invokedNanos() > write.returnedNanos()) {
                 Operation read = operations.get(next--);
@@ -48,8 +84,11 @@ public final class BelatedWrites extends AbstractMeasure {
                 }
             }
             Later reads = later.get(write.command().key());
-            belated += reads != null && reads.foundLate(written(write.command())) ? 1 : 0;
+            if (reads != null && reads.foundLate(written(write.command()))) {
+                belated.add(write);
+            }
         }
+        belated.sort(Comparator.comparingInt(Operation::id));
         return belated;
     }
 

@@ -169,14 +169,17 @@ final class Replica implements Node {
         if (message instanceof Request request) {
             onRequest(request, out);
         } else if (message instanceof Push push) {
-            merge(push.kept(), out);
+            merge(from, push.kept(), out);
         } else if (message instanceof Pull) {
             out.send(from, new Push(kept));
         }
     }
 
-    private void merge(Kept its, Outbox out) {
+    private void merge(NodeId from, Kept its, Outbox out) {
         Kept both = kept.merge(its, rules);
+        if (!rules.keepsAll()) {
+            new MergeReasons(rules, kept, its, both).tell(from, out);
+        }
         if (both.equals(kept)) {
             kept = both; // it shares more memory with the other replica
             return;

@@ -35,7 +35,12 @@ final class StandIns {
     void replaceMissing(Round round, Outbox out) {
         Cell written = round.written();
         if (written == null) {
-            standIns(round, round.cells.size()).forEach(node -> coordinator.get(round, node, out));
+            List<NodeId> standIns = standIns(round, round.cells.size());
+            if (!standIns.isEmpty() && !round.isAnswered()) {
+                out.refuses(context.self(), to -> to.value("it had stopped waiting for the replicas, and let "
+                        + NodeId.list(standIns) + " stand in for them"));
+            }
+            standIns.forEach(node -> coordinator.get(round, node, out));
         } else {
             writeElsewhere(round, written, out);
         }

@@ -1,16 +1,72 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.explain.Claim;
+import java.util.Comparator;
+import java.util.stream.IntStream;
 import dev.anachron.report.Judged;
 import java.util.List;
+import dev.anachron.explain.Narrator;
+import dev.anachron.base.NodeId;
 import java.util.Optional;
+import java.util.stream.Stream;
+
+import dev.anachron.picture.model.Role;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
 
 /** The versions of the replicas, and the sets of them that were asked. */
 final class VersionDiagram {
+
+    private static final int ROWS_AT_MOST = 6;
+    private static final int NODES_AT_MOST = 9;
+
     private VersionDiagram() {}
 
     /** Empty for a story about something else. */
     static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
-        return Optional.empty();
+        Claims claims = new Claims(story);
+        if (story.stream().noneMatch(claim -> needsVersions(claim, claims))) {
+            return Optional.empty();
+        }
+        VersionRows maker = new VersionRows(claims, new Narrator(judged.dossier()));
+        List<VersionRow> rows = shortened(story.stream().flatMap(claim -> Stream.ofNullable(maker.of(claim))).toList());
+        // In a large cluster, the nodes that did something alone come first.
+        List<NodeId> nodes = rows.stream()
+                .sorted(Comparator.comparingInt(row -> row.cells().size()))
+                .flatMap(VersionRow::nodes)
+                .distinct()
+                .limit(NODES_AT_MOST)
+                .sorted()
+                .toList();
+        return nodes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new StoryDiagram(new VersionGrid(rows, nodes).wide(), new VersionGrid(rows, nodes).narrow()));
+    }
+
+    /** Lanes show better how one copy lagged behind another. */
+    private static boolean needsVersions(Claim claim, Claims story) {
+        if (claim instanceof Copy.Confirmed) {
+            return story.has(Copy.Gone.class);
+        }
+        return claim instanceof Copy.OfVersions || claim instanceof Copy.Decided || claim instanceof Copy.Merged
+                || claim instanceof Copy.Unsaved || claim instanceof Copy.Executed || claim instanceof Copy.Believed;
+    }
+
+    /** Keeps the first row and the last one, and of the others those that say most. */
+    private static List<VersionRow> shortened(List<VersionRow> all) {
+        return IntStream.range(0, all.size())
+                .boxed()
+                .sorted(Comparator.comparingInt(i -> i == 0 || i == all.size() - 1 ? 0 : rank(all.get(i), all.get(i - 1))))
+                .limit(ROWS_AT_MOST)
+                .sorted()
+                .map(all::get)
+                .toList();
+    }
+
+    private static int rank(VersionRow row, VersionRow before) {
+        if (row.role() == Role.MARK) {
+            return 2;
+        }
+        return row.role() == before.role() ? 3 : 1;
     }
 }

@@ -1,0 +1,164 @@
+package dev.anachron.picture.view.story;
+
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.layout.Canvas;
+import java.util.stream.Collectors;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Lettering;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.base.SimTime;
+import dev.anachron.picture.layout.TextWidth;
+
+import dev.anachron.picture.view.story.VersionRow.Cell;
+import dev.anachron.picture.view.story.VersionRow.Arrow;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.model.Style;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Segment;
+
+/** Lays out the rows of a {@link VersionDiagram}: a column per node, and time running down. */
+final class VersionGrid {
+
+    private static final Lettering NAME = Lettering.plain(16, true);
+    private static final Lettering VALUE = Lettering.plain(15, true);
+    private static final Lettering NOTE = Lettering.plain(14, false);
+    private static final Lettering TIME = Lettering.muted(14);
+    private static final double HEAD = 26;
+    private static final double LINE = 18;
+    private static final double CELL = 42;
+    private static final double WIDEST_CELL = 220;
+    private static final double FRAME = 4;
+    private static final double TIME_WIDTH = 76;
+    private static final double ROWS_HEIGHT = 348;
+    private static final double TALLEST_ROW = 72;
+
+    private final List<VersionRow> rows;
+    private final List<NodeId> nodes;
+    private final Canvas canvas = new Canvas();
+    private final double left;
+    private final double column;
+
+    VersionGrid(List<VersionRow> rows, List<NodeId> nodes) {
+        this.rows = rows;
+        this.nodes = nodes;
+        this.left = nodes.size() > 5 ? 470 : 580;
+        this.column = (StoryDiagram.WIDE - left) / nodes.size();
+    }
+
+    Drawing wide() {
+        double step = Math.min(TALLEST_ROW, ROWS_HEIGHT / rows.size());
+        double height = HEAD + step * rows.size();
+        for (NodeId node : nodes) {
+            canvas.text(NAME, Anchor.MIDDLE, x(node), 17, TextWidth.cut(node.name(), NAME, column - 6));
+            canvas.line(new Style.Paint(Role.FAINT, Pen.THIN), new Segment(x(node), HEAD - 2, x(node), height));
+        }
+        for (int i = 0; i < rows.size(); i++) {
+            wideRow(rows.get(i), HEAD + step * (i + 0.5));
+        }
+        return drawing("diagram wide", StoryDiagram.WIDE, height);
+    }
+
+    private void wideRow(VersionRow row, double y) {
+        List<String> lines = TextWidth.lines(row.caption(), look(row), left - TIME_WIDTH - 14, 3);
+        double first = y + 5 - LINE * (lines.size() - 1) / 2;
+        canvas.text(TIME, Anchor.START, 0, first, SimTime.moment(row.atNanos()));
+        caption(row, lines, TIME_WIDTH, first);
+        double width = Math.min(WIDEST_CELL, column - 3 * FRAME);
+        row.cells().stream()
+                .filter(cell -> nodes.contains(cell.node()))
+                .forEach(cell -> cell(cell, "", new Box(x(cell.node()) - width / 2, y - CELL / 2, width, CELL)));
+        // Neighbours in a quorum share one frame.
+        int from = 0;
+        for (int i = 0; i <= nodes.size(); i++) {
+            if (i == nodes.size() || !row.quorum().contains(nodes.get(i))) {
+                if (from < i) {
+                    frame(row, new Box(x(nodes.get(from)) - width / 2, y - CELL / 2, width + column * (i - 1 - from), CELL));
+                }
+                from = i + 1;
+            }
+        }
+        Arrow arrow = row.arrow();
+        if (arrow != null && nodes.contains(arrow.from())) {
+            arrow(arrow, row.role(), y);
+        }
+    }
+
+    private void arrow(Arrow arrow, Role role, double y) {
+        Style full = new Style.Paint(role, Pen.FULL);
+        double from = x(arrow.from());
+        canvas.add(new Mark.Dots(full, Shape.CIRCLE, 8, List.of(new Position(from, y))));
+        for (NodeId to : arrow.to().stream().filter(nodes::contains).toList()) {
+            double end = x(to) + (!arrow.lost() ? 0 : x(to) > from ? -18 : 18);
+            Segment line = Segment.level(from, end, y);
+            canvas.line(new Style.Paint(role, Pen.OUTLINE), line);
+            if (arrow.lost()) {
+                canvas.add(new Mark.Lines(new Style.Paint(Role.VIOLATION, Pen.THICK),
+                        List.of(new Segment(end - 7, y - 7, end + 7, y + 7), new Segment(end - 7, y + 7, end + 7, y - 7))));
+            } else {
+                canvas.head(full, line);
+            }
+        }
+    }
+
+    /** Each caption is above its cells, which name their nodes. */
+    Drawing narrow() {
+        double y = 0;
+        double half = StoryDiagram.NARROW / 2;
+        for (VersionRow row : rows) {
+            List<String> lines = TextWidth.lines(row.caption(), look(row), StoryDiagram.NARROW, 6);
+            canvas.text(TIME, Anchor.START, 0, y + LINE, SimTime.moment(row.atNanos()));
+            caption(row, lines, 0, y + 2 * LINE);
+            y += LINE * (lines.size() + 1) + 12;
+            List<Cell> cells = nodes.stream().flatMap(node -> row.cells().stream().filter(cell -> cell.node().equals(node))).toList();
+            for (int i = 0; i < cells.size(); i++) {
+                Cell cell = cells.get(i);
+                Box box = new Box(half * (i % 2) + 1.5 * FRAME, y, half - 3 * FRAME, CELL);
+                cell(cell, TextWidth.cut(cell.node().name(), VALUE, half / 2) + ": ", box);
+                if (row.quorum().contains(cell.node())) {
+                    frame(row, box);
+                }
+                y += i % 2 == 1 || i == cells.size() - 1 ? CELL + 3 * FRAME : 0;
+            }
+        }
+        return drawing("diagram narrow", StoryDiagram.NARROW, y);
+    }
+
+    private double x(NodeId node) {
+        return left + column * (nodes.indexOf(node) + 0.5);
+    }
+
+    private static Lettering look(VersionRow row) {
+        return Lettering.of(15, false, row.role() == Role.VIOLATION ? Role.VIOLATION : Role.MARK);
+    }
+
+    private void caption(VersionRow row, List<String> lines, double x, double y) {
+        for (int i = 0; i < lines.size(); i++) {
+            canvas.text(look(row), Anchor.START, x, y + LINE * i, lines.get(i));
+        }
+    }
+
+    private void cell(Cell cell, String name, Box box) {
+        double middle = box.x() + box.width() / 2;
+        double room = box.width() - 2;
+        boolean noted = !cell.note().text().isEmpty();
+        canvas.box(new Style.Paint(cell.role(), Pen.PALE), box, "");
+        canvas.text(VALUE, Anchor.MIDDLE, middle, box.y() + (noted ? 18 : 26), name + cell.value().fitted(VALUE, room - VALUE.width(name)));
+        if (noted) {
+            canvas.text(NOTE, Anchor.MIDDLE, middle, box.y() + 36, cell.note().fitted(NOTE, room));
+        }
+    }
+
+    private void frame(VersionRow row, Box cells) {
+        canvas.box(new Style.Paint(row.role(), Pen.THICK), cells.grown(FRAME, FRAME), "");
+    }
+
+    private Drawing drawing(String classes, double width, double height) {
+        return canvas.drawing(new Style.Classes(classes), width, height, "",
+                rows.stream().map(VersionRow::description).collect(Collectors.joining(" ")));
+    }
+}

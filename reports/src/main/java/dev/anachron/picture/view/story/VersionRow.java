@@ -1,0 +1,59 @@
+package dev.anachron.picture.view.story;
+
+import java.util.stream.Collectors;
+import dev.anachron.picture.model.Lettering;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.base.SimTime;
+import java.util.stream.Stream;
+import dev.anachron.picture.layout.TextWidth;
+
+import dev.anachron.picture.model.Role;
+
+/**
+ * One moment of a {@link VersionDiagram}.
+ *
+ * @param role the colour of its caption, of its arrows and of the frame around its quorum
+ * @param quorum the nodes whose answers counted
+ * @param arrow null if it shows no message
+ */
+record VersionRow(long atNanos, String caption, Role role, List<Cell> cells, List<NodeId> quorum, @Nullable Arrow arrow) {
+
+    VersionRow(long atNanos, String caption, Role role, List<Cell> cells) {
+        this(atNanos, caption, role, cells, List.of(), null);
+    }
+
+    /** What one node holds. */
+    record Cell(NodeId node, Role role, Line value, Line note) {}
+
+    /** A text whose beginning is left out if there is no room for it. */
+    record Line(String prefix, String text) {
+
+        static Line of(String text) {
+            return new Line("", text);
+        }
+
+        String fitted(Lettering look, double width) {
+            return look.width(prefix + text) <= width ? prefix + text : TextWidth.cut(text, look, width);
+        }
+    }
+
+    /** Messages of one node. */
+    record Arrow(NodeId from, List<NodeId> to, boolean lost) {}
+
+    Stream<NodeId> nodes() {
+        return Stream.concat(
+                cells.stream().map(Cell::node),
+                arrow == null ? Stream.empty() : Stream.concat(Stream.of(arrow.from()), arrow.to().stream()));
+    }
+
+    /** For screen readers. */
+    String description() {
+        return SimTime.moment(atNanos) + ": " + caption
+                + cells.stream()
+                        .map(cell -> " " + cell.node() + ": " + cell.value().prefix() + cell.value().text()
+                                + (cell.note().text().isEmpty() ? "" : ", " + cell.note().prefix() + cell.note().text()) + ".")
+                        .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,185 @@
+package dev.anachron.audit;
+
+import java.util.stream.Collectors;
+import dev.anachron.base.Command;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.check.measure.EmptyReads;
+import dev.anachron.spi.Fact;
+import dev.anachron.check.lock.FencedWrites;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.Set;
+import dev.anachron.check.staleness.Staleness;
+import java.util.stream.Stream;
+import dev.anachron.trace.Trace;
+import dev.anachron.base.Value;
+
+/** Checks the conclusions about one operation against the history. */
+record AnswerAuditor(Auditor auditor, Operation operation) {
+
+    boolean isTrue(Conclusion claim) {
+        boolean atItsEnd = operation.ok() && claim.atNanos() == operation.returnedNanos();
+        boolean afterIt = operation.ok() && claim.atNanos() >= operation.returnedNanos();
+        if (claim instanceof Conclusion.Stale stale) {
+            return atItsEnd && isStale(stale);
+        } else if (claim instanceof Conclusion.WentBack back) {
+            return atItsEnd && wentBack(back, back.before());
+        } else if (claim instanceof Conclusion.Apart apart) {
+            return afterIt && isRival(apart.other()) && !operation.isRead() && !apart.other().isRead();
+        } else if (claim instanceof Conclusion.DoneAgain again) {
+            return again.count() > 1 && again.count() <= new RequestAuditor(auditor.trace, operation).versions(again.atNanos()).size();
+        } else if (claim instanceof Conclusion.TookEffectLate late) {
+            return isLate(late);
+        } else if (claim instanceof Conclusion.Diverged diverged) {
+            return isDiverged(diverged, diverged.other());
+        } else if (claim instanceof Conclusion.Altered) {
+            return atItsEnd && isAltered(auditor.trace);
+        } else if (claim instanceof Conclusion.Unwritten) {
+            return afterIt && operation.isRead()
+                    && changes().allMatch(one -> one.command() instanceof Command.Write write && !write.value().equals(operation.value()));
+        } else if (claim instanceof Conclusion.Unexplained odd) {
+            return afterIt && (odd.item() == null || operations().anyMatch(one -> names(one.command(), odd.item())));
+        } else if (claim instanceof Conclusion.Empty empty) {
+            return atItsEnd && isEmpty(empty);
+        } else if (claim instanceof Conclusion.Returned returned) {
+            return atItsEnd && hasReturned(returned.removal(), returned.item());
+        } else if (claim instanceof Conclusion.SharedLock shared) {
+            return isShared(shared);
+        } else if (claim instanceof Conclusion.Furthest furthest) {
+            return claim.atNanos() == operation.invokedNanos() && differsFrom(furthest.before())
+                    && furthest.before().client().equals(operation.client());
+        } else if (claim instanceof Conclusion.Stalest stalest) {
+            return claim.atNanos() == operation.invokedNanos() && isStalest(stalest);
+        }
+        throw new AssertionError("no check for " + claim.getClass());
+    }
+
+    private Stream<Operation> operations() {
+        return auditor.run.history().operations().stream();
+    }
+
+    private String key() {
+        return operation.command().key();
+    }
+
+    private Stream<Operation> changes() {
+        return operations().filter(one -> !one.command().readsOnly() && one.command().key().equals(key()));
+    }
+
+    /** Whether it is another successful operation on the same object. */
+    private boolean isRival(Operation other) {
+        return auditor.isInHistory(other) && other.ok() && !other.equals(operation) && other.command().key().equals(key());
+    }
+
+    private boolean differsFrom(Operation before) {
+        return isRival(before) && before.isRead() && before.returnedNanos() <= operation.invokedNanos();
+    }
+
+    private static boolean names(Command command, @Nullable Value item) {
+        return (command instanceof Command.Insert insert && insert.item().equals(item))
+                || (command instanceof Command.Remove remove && remove.item().equals(item));
+    }
+
+    private boolean isStale(Conclusion.Stale stale) {
+        Operation change = stale.change().operation();
+        return stale.sinceNanos() <= operation.invokedNanos()
+                && new Holdings(auditor.trace).exists(stale.change(), auditor)
+                && (stale.acknowledged()
+                        ? change != null && change.ok() && change.returnedNanos() == stale.sinceNanos() && !shows(operation, change)
+                        : change == null && auditor.trace.of(Noted.class).anyMatch(noted -> noted.atNanos() == stale.sinceNanos()));
+    }
+
+    /** Whether a read returned the very effect of a change. */
+    private static boolean shows(Operation read, Operation change) {
+        return read.isRead()
+                && ((change.command() instanceof Command.Write write
+                                && write.value().equals(read.value())
+                                && read.version().equals(change.version()))
+                        || (change.command() instanceof Command.Insert insert
+                                && Value.items(read.value()).contains(insert.item())));
+    }
+
+    private boolean wentBack(Conclusion.WentBack back, Operation before) {
+        Value item = back.item();
+        return differsFrom(before) && !before.value().equals(operation.value())
+                && (item == null || (Value.items(before.value()).contains(item) && !Value.items(operation.value()).contains(item)))
+                && (back.older() ? !isWrittenBefore(before, operation) : !isWrittenBefore(operation, before) || !operation.version().precedes(before.version()));
+    }
+
+    /** Whether the write that one read returned had ended before that of another one began. */
+    private boolean isWrittenBefore(Operation one, Operation other) {
+        return writer(one).anyMatch(first -> writer(other).anyMatch(first::precedes));
+    }
+
+    private Stream<Operation> writer(Operation read) {
+        return changes().filter(one -> one.ok() && one.command() instanceof Command.Write && shows(read, one));
+    }
+
+    private boolean isLate(Conclusion.TookEffectLate late) {
+        Value value = operation.command().appliedTo(Value.NIL);
+        return operation.outcome() == Outcome.INFO && isRival(late.missed()) && isRival(late.found())
+                && late.missed().isRead() && late.atNanos() == late.found().returnedNanos()
+                && operation.returnedNanos() < late.missed().invokedNanos() && late.missed().precedes(late.found())
+                && !late.missed().value().equals(value) && late.found().value().equals(value);
+    }
+
+    private boolean isDiverged(Conclusion.Diverged diverged, Operation other) {
+        long changedNanos = Math.min(operation.invokedNanos(), other.invokedNanos()) - diverged.quietNanos();
+        return isRival(other) && other.isRead() && operation.isRead() && !other.value().equals(operation.value())
+                && diverged.atNanos() == Math.max(operation.returnedNanos(), other.returnedNanos())
+                && changedNanos == changes().filter(one -> one.outcome() != Outcome.FAIL).mapToLong(Operation::returnedNanos).max().orElse(0);
+    }
+
+    private boolean isAltered(Trace trace) {
+        return trace.of(Delivered.class)
+                .filter(got -> got.to().equals(operation.client()) && got.atNanos() <= operation.returnedNanos() && got.atNanos() >= operation.invokedNanos())
+                .anyMatch(got -> trace.of(Sent.class).anyMatch(sent -> sent.id() == got.id() && !sent.message().equals(got.message())));
+    }
+
+    private boolean isEmpty(Conclusion.Empty empty) {
+        List<Operation> all = new EmptyReads().errors(auditor.run);
+        return operation.value().equals(Value.NIL) && isRival(empty.deletion())
+                && empty.deletion().command().equals(new Command.Delete(key()))
+                && empty.deletion().invokedNanos() < operation.returnedNanos()
+                && empty.count() == all.size()
+                && empty.untilNanos() == all.stream().mapToLong(Operation::returnedNanos).max().orElse(0);
+    }
+
+    private boolean hasReturned(Operation removal, Value item) {
+        return isRival(removal) && removal.precedes(operation)
+                && removal.command().equals(new Command.Remove(key(), item))
+                && Value.items(operation.value()).contains(item)
+                && changes().noneMatch(one -> one.command().equals(new Command.Insert(key(), item)) && one.mayChange()
+                        && removal.precedes(one) && !operation.precedes(one));
+    }
+
+    private boolean isShared(Conclusion.SharedLock shared) {
+        NodeId successor = shared.successor();
+        Set<Long> tokens = auditor.trace.of(Noted.class)
+                .flatMap(noted -> noted.fact() instanceof Fact.Lease lease && lease.change() == Fact.Lease.Change.GIVEN
+                        && lease.client().equals(successor) && noted.atNanos() <= shared.atNanos()
+                        ? Stream.of(lease.token()) : Stream.empty())
+                .collect(Collectors.toSet());
+        return operation.command() instanceof Command.Write && operation.invokedNanos() <= shared.atNanos()
+                && !operation.client().equals(successor) && (successor == null || !tokens.isEmpty())
+                && (!shared.both() || operations().anyMatch(one -> one.client().equals(successor)
+                        && one.command() instanceof Command.Write write && tokens.contains(write.token())))
+                && (shared.update() == null || FencedWrites.lost(auditor.run.history()).contains(shared.update()));
+    }
+
+    private boolean isStalest(Conclusion.Stalest stalest) {
+        long sinceNanos = operation.invokedNanos() - stalest.staleNanos();
+        List<ReadStaleness> stale = Staleness.of(auditor.run).stream().filter(ReadStaleness::stale).toList();
+        return stale.size() == stalest.count()
+                && stale.stream().mapToLong(ReadStaleness::staleNanos).max().orElse(-1) == stalest.staleNanos()
+                && (operations().anyMatch(one -> one.ok() && one.returnedNanos() == sinceNanos)
+                        || auditor.trace.of(Noted.class).anyMatch(noted -> noted.atNanos() == sinceNanos));
+    }
+}

@@ -1,0 +1,152 @@
+package dev.anachron.audit;
+
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.spi.Fact;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.Objects;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.Set;
+import dev.anachron.base.SimTime;
+import java.util.stream.Stream;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import java.util.TreeMap;
+import dev.anachron.base.Version;
+
+import dev.anachron.explain.Copy;
+import dev.anachron.audit.Ledger.Book;
+
+/** Checks the claims that a node lost a change, or got an older one. */
+record LossAuditor(Auditor auditor, Trace trace, Holdings holdings) {
+
+    boolean isGone(Copy.Gone gone) {
+        return auditor.isInTrace(gone.event())
+                && gone.atNanos() == Math.min(gone.event().atNanos(), trace.events().endNanos())
+                && gone.down() == trace.aftermath().onDisks().contains(gone.event())
+                && gone.nodes().contains(new NodeId(gone.event().place()))
+                && gone.nodes().stream().allMatch(node -> isGone(gone, node));
+    }
+
+    /** Nodes that are named together lost it within a millisecond. */
+    private boolean isGone(Copy.Gone gone, NodeId node) {
+        if (gone.down()) {
+            return !Ledger.after(trace, gone.atNanos()).of(node).up
+                    && !holdings.surelyHas(Ledger.atTheEnd(trace).of(node), gone.change());
+        }
+        Ledger ledger = new Ledger();
+        boolean had = false;
+        for (TraceEvent event : Ledger.events(trace)
+                .takeWhile(one -> one.atNanos() <= gone.atNanos() + SimTime.MILLI)
+                .toList()) {
+            ledger.take(event);
+            if (event.place().equals(node.name())) {
+                Book book = ledger.of(node);
+                if (had
+                        && event.atNanos() >= gone.atNanos()
+                        && book.up
+                        && !holdings.surelyHas(book, gone.change())) {
+                    return true;
+                }
+                had |= event instanceof Noted
+                        && (holdings.mayHave(book, gone.change())
+                                || book.held().anyMatch(gone.change().version()::precedes));
+            }
+        }
+        return false;
+    }
+
+    boolean isReplaced(Copy.Replaced replaced) {
+        Version change = replaced.change().version();
+        // A disk that has lost a version gives its number to another write, so sources are those at
+        // the time of each write.
+        Set<Fact.Written> including = new HashSet<>();
+        Map<Version, Fact.Written> latest = new TreeMap<>();
+        for (Noted noted : trace.of(Noted.class)
+                .takeWhile(one -> one.atNanos() <= replaced.atNanos())
+                .toList()) {
+            if (noted.fact() instanceof Fact.Written written) {
+                List<Version> sources = Objects.requireNonNullElse(written.madeOf(), List.of());
+                if ((written.version().equals(change)
+                                && written.command().equals(replaced.change().command()))
+                        || sources.stream().map(latest::get).anyMatch(including::contains)) {
+                    including.add(written);
+                }
+                latest.put(written.version(), written);
+            }
+        }
+        return !replaced.nodes().isEmpty() && !including.contains(replaced.by())
+                && including.contains(replaced.held())
+                && replaced.nodes().stream()
+                        .allMatch(node -> stores(
+                                        node,
+                                        replaced.by().version(),
+                                        replaced.atNanos(),
+                                        SimTime.MILLI)
+                                .anyMatch(noted -> Ledger.before(trace, noted)
+                                        .of(node)
+                                        .versions
+                                        .contains(replaced.held().version())));
+    }
+
+    private Stream<Noted> stores(NodeId node, Version version, long fromNanos, long nanos) {
+        return Ledger.events(trace)
+                .flatMap(event -> event instanceof ProcessChanged change
+                        ? change.notes().stream()
+                        : event instanceof Noted noted ? Stream.of(noted) : Stream.empty())
+                .filter(noted -> noted.node().equals(node)
+                        && noted.atNanos() >= fromNanos
+                        && noted.atNanos() <= fromNanos + nanos)
+                .filter(noted -> noted.fact() instanceof Fact.Stored stored
+                        && stored.version().equals(version));
+    }
+
+    boolean isReceived(Copy.Older older) {
+        Version version = older.older().version();
+        NodeId from = older.from();
+        return stores(older.node(), version, older.atNanos(), 0).anyMatch(noted -> {
+            Ledger then = Ledger.before(trace, noted);
+            Delivered heard = then.of(older.node()).heard;
+            return from == null
+                    ? heard == null
+                            && stores(older.node(), version, 0, older.atNanos() - 1)
+                                    .findAny()
+                                    .isPresent()
+                    : heard != null
+                            && heard.from().equals(from)
+                            && (!older.hint() || then.of(from).hints.getOrDefault(version, 0) > 0);
+        });
+    }
+
+    boolean isUnsaved(Copy.Unsaved unsaved) {
+        List<TraceEvent> since = trace.events().stream()
+                .filter(event -> event.atNanos() >= unsaved.operation().invokedNanos() && event.atNanos() <= unsaved.atNanos()
+                        && event.place().equals(unsaved.node().name()))
+                .toList();
+        List<TraceEvent> before = since.stream()
+                .takeWhile(event -> !(event instanceof ProcessChanged crash && crash.change() == ProcessChanged.Change.CRASHED
+                        && crash.atNanos() == unsaved.atNanos()))
+                .toList();
+        return before.size() < since.size()
+                && unsaved.node().equals(unsaved.operation().servedBy())
+                && !unsaved.operation().isRead()
+                && before.stream().noneMatch(TraceEvent.Saved.class::isInstance)
+                && unsaved.silent() == before.stream()
+                        .noneMatch(event -> event instanceof Sent sent && auditor.run.shard().nodes().contains(sent.to()));
+    }
+
+    boolean isMerged(Copy.Merged merged) {
+        String item = merged.item().text();
+        Delivered message = merged.message();
+        return auditor.isInTrace(message)
+                && merged.atNanos() == message.atNanos()
+                && message.message().text().contains(item)
+                && trace.of(Sent.class).anyMatch(sent -> sent.id() == message.id() && sent.atNanos() == merged.sentNanos())
+                && trace.of(Sent.class).anyMatch(sent -> sent.atNanos() >= merged.atNanos()
+                        && sent.from().equals(message.to()) && sent.message().text().contains(item));
+    }
+}

@@ -1,0 +1,40 @@
+package dev.anachron.explain;
+
+import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+
+/**
+ * The version that a node gave to a client's change.
+ *
+ * @param value that of the object in this version
+ * @param unitNanos the time that one step of the version's number stands for; 0 if it is no timestamp
+ * @param byClock whether the number is what the node's wall clock showed
+ * @param errorNanos how far that clock was ahead
+ */
+public record Stamp(long atNanos, NodeId node, NodeId client, Command command, Value value, Version version,
+        long unitNanos, boolean byClock, long errorNanos) {
+
+    public boolean isTime() {
+        return unitNanos > 0;
+    }
+
+    /** {@code 1.505 s}, as precise as it takes to tell it from the other one; or the plain number. */
+    public String text(Stamp other) {
+        return isTime()
+                ? SimTime.moment(version.position() * unitNanos, other.version.position() * unitNanos)
+                : Long.toString(version.position());
+    }
+
+    /** {@code 500 ms ahead}. */
+    public String error() {
+        return CopySentences.error(errorNanos);
+    }
+
+    /** A number that competes with a timestamp is one, too, even if its node had counted on from an earlier one. */
+    Stamp comparedWith(Stamp other) {
+        return isTime() ? this : new Stamp(atNanos, node, client, command, value, version, other.unitNanos, false, errorNanos);
+    }
+}
