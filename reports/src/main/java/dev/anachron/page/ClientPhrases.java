@@ -45,7 +45,9 @@ final class ClientPhrases {
             NodeId id = own.settings().id();
             Contrast<ClientPlan> plans = new Contrast<>(own, others.getOrDefault(id, own), new ArrayList<>());
             consistency(plans.of(ClientPlan::settings), sameNodes);
-            timing(plans.of(ClientPlan::settings));
+            if (!setups.differs(setup -> setup.cluster().protocol().name())) { // each has its own defaults
+                timing(plans.of(ClientPlan::settings));
+            }
             workload(plans);
             plans.phrases().forEach(phrase -> names.computeIfAbsent(phrase, key -> new ArrayList<>()).add(id.name()));
         }

@@ -59,7 +59,7 @@ final class ComparisonSentences {
         Map<String, List<Judged>> groups = grouped(this::result);
         if (groups.size() == 1 && groups.containsKey(result(main))) {
             return withMain ? "in every variant, " + result(main) : same();
-        } else if (isOneNumber() && (withMain || (groups.size() > 1 && !Phrases.counts(subject.name())))) {
+        } else if (isOneNumber() && (withMain || (groups.size() > 2 && !Phrases.counts(subject.name())))) {
             return (withMain ? own + ", against " : "that compares with ") + amounts(subject.name());
         }
         // The first remedy and the last failure; the cards have the rest.
@@ -111,7 +111,7 @@ final class ComparisonSentences {
     String where(List<Judged> group) {
         List<Distinction> own = group.stream().map(one -> setUps.getOrDefault(one.variant().name(), Distinction.NONE)).toList();
         String words = own.stream().map(one -> Enumerations.all(one.phrases())).collect(Collectors.joining(" or with "));
-        if (words.length() <= LONGEST_SET_UP && own.stream().allMatch(this::isUnique)) {
+        if (words.length() <= LONGEST_SET_UP && own.stream().allMatch(this::isTelling)) {
             return "with " + words;
         }
         List<String> names = group.stream().map(one -> one.variant().name()).toList();
@@ -120,8 +120,8 @@ final class ComparisonSentences {
                 : Texts.names(names.subList(0, 1)) + " and " + Counts.of(names.size() - 1, "more variant"));
     }
 
-    private boolean isUnique(Distinction setUp) {
-        return !setUp.phrases().isEmpty()
+    private boolean isTelling(Distinction setUp) {
+        return !setUp.phrases().isEmpty() && setUp.phrases().size() <= 2
                 && setUps.values().stream().filter(setUp::equals).count() == 1;
     }
 

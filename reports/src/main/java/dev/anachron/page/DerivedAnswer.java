@@ -3,7 +3,7 @@ package dev.anachron.page;
 import dev.anachron.explain.TransactionStories;
 
 import java.util.Comparator;
-import dev.anachron.explain.Conclusion;
+
 import dev.anachron.base.Enumerations;
 import java.util.stream.IntStream;
 import dev.anachron.report.Judged;
@@ -89,7 +89,7 @@ final class DerivedAnswer {
                 ? outcome.isEmpty() || !addsNumber()
                 : List.of(Subject.OUTCOME, Subject.PROMISES).contains(asked);
         // Beside other variants, an error needs no more room: its card has the count and further harm.
-        boolean brief = direct && mark.wrong() && report.variants().size() > 1 && !others.isOneNumber();
+        boolean brief = (direct || finding.checker().equals(Phrases.toldBy(asked))) && mark.wrong() && report.variants().size() > 1 && !others.isOneNumber();
         boolean reserved = ResultSentences.reservation(main, subject, mark).isPresent();
         return sentences(what, why, others.clauses(!brief && (!answered || reserved)));
     }
@@ -100,24 +100,11 @@ final class DerivedAnswer {
         return !asked.equals(Subject.OUTAGE) && !Double.isNaN(number) && number != 0 && number != 1;
     }
 
-    /** The mechanism; failing that, the faults that other runs have confirmed. */
+    
     private static String because(Narrator narrator, List<Claim> story) {
-        return narrator.cause(story).or(() -> neededFaults(story)).map(cause -> ", because " + cause).orElse("");
+        return narrator.cause(story).map(cause -> ", because " + cause).orElse("");
     }
 
-    private static Optional<String> neededFaults(List<Claim> story) {
-        return story.stream()
-                .flatMap(claim -> claim instanceof Conclusion.Cause cause && cause.ways().size() == 1
-                        ? cause.ways().stream() : Stream.<Conclusion.Cause.Way>empty())
-                .map(way -> Stream.concat(
-                                way.faults().stream().map(strike -> "the " + strike.description().label()),
-                                way.clocks().stream().map(node -> "the wrong clock of " + node))
-                        .distinct()
-                        .toList())
-                .filter(names -> !names.isEmpty())
-                .map(names -> "of " + few(names))
-                .findFirst();
-    }
 
     /** Without a story, the answer is the result, the faults that it withstood, and its price. */
     private List<Part> uneventful() {
@@ -127,7 +114,7 @@ final class DerivedAnswer {
         }
         List<String> faults = main.run().faults().stream()
                 .filter(fault -> mark.good() && fault.hadEffect())
-                .map(fault -> "the " + fault.label())
+                .map(fault -> Texts.definite(fault.label()))
                 .distinct()
                 .toList();
         return sentences(

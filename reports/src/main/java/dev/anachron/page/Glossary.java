@@ -41,6 +41,7 @@ public final class Glossary {
                     "r + w",
                     "w + r",
                     "w = ",
+"w=",
                     "r = "),
             term("p50 is the median: half of the values are at most this large.", "p50"),
             term("p99 is the 99th percentile: 99 % of the values are at most this large.", "p99"),

@@ -131,7 +131,7 @@ final class SetupPhrases {
         for (int index : added) {
             PlannedFault fault = faults.own().get(index);
             boolean moved = faults.other().stream().anyMatch(one -> one.fault().equals(fault.fault()));
-            faults.phrases().add("the " + (moved ? fault.fault().type().noun() + when(fault) : label(fault, index, own)));
+            faults.phrases().add(Texts.definite(moved ? fault.fault().type().noun() + when(fault) : label(fault, index, own)));
         }
         for (int index : missing) {
             PlannedFault fault = faults.other().get(index);

@@ -143,4 +143,9 @@ final class Texts {
                 ? text
                 : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
+
+    /** The phrase after "the", unless it begins with a number. */
+    static String definite(String phrase) {
+        return phrase.isEmpty() || Character.isDigit(phrase.charAt(0)) ? phrase : "the " + phrase;
+    }
 }
