@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.explain.TransactionClaim.Undelivered;
+
 import dev.anachron.base.SimTime;
 
 import java.util.Comparator;
