@@ -233,7 +233,7 @@ public final class Glossary {
             int end = place + spelling.length();
             boolean begins = place == 0 || !joins(text.charAt(place - 1));
             boolean ends = end >= text.length()
-                    || spelling.endsWith(" ")
+                    || spelling.endsWith(" ") || spelling.endsWith("=")
                     || !joins(text.charAt(end))
                     || (text.charAt(end) == '.'
                             && (end + 1 == text.length() || text.charAt(end + 1) == ' '));
