@@ -69,10 +69,11 @@ final class Auditor {
 
     /** Whether it was so. Other runs decide about a {@link Conclusion.Cause}: see {@link CauseAuditor}. */
     boolean isTrue(Claim claim) {
-        if (claim instanceof Claim.OfOperation one
-                
-                && !isInHistory(one.operation())) {
+        if (claim.atNanos() < 0 || claim.atNanos() > trace.endNanos()
+                || (claim instanceof Claim.OfOperation one && !isInHistory(one.operation()))) {
             return false;
+        } else if (CountAuditor.KINDS.contains(claim.getClass())) {
+            return new CountAuditor(this).isTrue(claim);
         } else if (claim instanceof Step step) {
             return new StepAuditor(this).isTrue(step);
         } else if (claim instanceof CoordinationClaim one) {
@@ -96,7 +97,7 @@ final class Auditor {
     }
 
     boolean isInTrace(@Nullable TraceEvent event) {
-        return event == null || Ledger.events(trace).anyMatch(one -> Ledger.has(one, event));
+        return event == null || Ledger.events(trace).anyMatch(one -> one.atNanos() == event.atNanos() && Ledger.has(one, event));
     }
 
     /** Whether an event is in the trace, at the moment of a claim. */

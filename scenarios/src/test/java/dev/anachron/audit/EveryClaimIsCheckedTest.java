@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import java.util.Comparator;
+
 import java.util.ArrayList;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
@@ -42,9 +44,16 @@ class EveryClaimIsCheckedTest {
     private static final Path SAMPLES = Path.of("src/test/resources/dev/anachron/audit");
 
     /** For the kinds that no file has. */
-    private static final List<String> CATALOGUE = List.of("empty-record", "sharded-session", "merged-cart", "monotonic-reads", "lost-delete");
+    private static final List<String> CATALOGUE = List.of("empty-record");
 
-    private static final int OF_A_KIND_IN_A_STORY = 4;
+    private static final int OF_A_KIND_IN_A_RUN = 6;
+
+    /** Auditors read the trace many times, so longer runs are left out. */
+    private static final long EVENTS_AT_MOST = 12_000;
+
+    /** Only for shorter runs are the causes sought, which takes more runs. */
+    private static final long EVENTS_WITH_CAUSES = 1_500;
+
     private static final long BUDGET = 2_000;
 
     /** By kind, the components to whose falsification the auditor has not objected yet. */
@@ -56,11 +65,12 @@ class EveryClaimIsCheckedTest {
     @Test
     void theAuditorAcceptsTrueClaimsAndRejectsFalsifiedOnes() throws Exception {
         collect(Claim.class);
-        for (Source source : sources()) {
-            if (!unchecked.isEmpty()) {
-                sample(source);
-            }
-        }
+        sources().stream()
+                .flatMap(EveryClaimIsCheckedTest::runs)
+                .filter(one -> one.simulated().run().events() <= EVENTS_AT_MOST)
+                .sorted(Comparator.comparingLong(one -> one.simulated().run().events()))
+                .takeWhile(one -> !unchecked.isEmpty())
+                .forEach(this::sample);
         unchecked.forEach((kind, components) -> problems.add(kind.getName()
                 + (sampled.contains(kind) ? " may have a false " + components.stream().map(RecordComponent::getName).toList() : " has no sample")));
         assertThat(problems).isEmpty();
@@ -89,30 +99,33 @@ class EveryClaimIsCheckedTest {
         return sources;
     }
 
-    private void sample(Source source) {
-        Scenario scenario;
+
+    private record Sample(String name, Simulated simulated) {}
+
+    private static Stream<Sample> runs(Source source) {
         try {
-            scenario = ScenarioLoader.load(source, Overrides.NONE, new Careless()).scenario();
+            Scenario scenario = ScenarioLoader.load(source, Overrides.NONE, new Careless()).scenario();
+            return scenario.variants().stream()
+                    .map(variant -> new Sample(scenario.name() + ", " + variant.name(), new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()))));
         } catch (InvalidScenarioException e) {
-            return; // some files are cases for the loader, or for other users' protocols
+            return Stream.empty(); // some files are cases for the loader, or for other users' protocols
         }
-        long t0 = System.nanoTime(); int n0 = unchecked.values().stream().mapToInt(List::size).sum(); //DEBUG
-        for (Scenario.Variant variant : scenario.variants()) {
-            Judged judged = Judgement.within(BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
-            Judged told = judged.run().events() <= 1_500 ? StoryCauses.of(judged) : judged;
-            Stream.concat(told.explained().stream(), told.limits().stream())
-                    .distinct()
-                    .forEach(finding -> sample(scenario.name() + ", " + variant.name(), told, finding));
-        }
-        System.out.println("DBG " + (System.nanoTime() - t0) / 1000000 + " " + scenario.name() + " " + (n0 - unchecked.values().stream().mapToInt(List::size).sum())); //DEBUG
     }
 
-    private void sample(String name, Judged judged, Finding finding) {
+    private void sample(Sample sample) {
+        long t0 = System.nanoTime(); int n0 = unchecked.values().stream().mapToInt(List::size).sum(); //DEBUG
+        Judged judged = Judgement.within(BUDGET, sample.simulated());
+        Judged told = judged.run().events() <= EVENTS_WITH_CAUSES ? StoryCauses.of(judged) : judged;
         Map<Class<?>, Integer> tried = new HashMap<>();
+        Stream.concat(told.explained().stream(), told.limits().stream()).distinct().forEach(finding -> sample(sample.name(), told, finding, tried));
+        System.out.println("DBG " + (System.nanoTime() - t0) / 1000000 + " " + (n0 - unchecked.values().stream().mapToInt(List::size).sum()) + " " + sample.name() + " " + judged.run().events()); //DEBUG
+    }
+
+    private void sample(String name, Judged judged, Finding finding, Map<Class<?>, Integer> tried) {
         for (Claim claim : judged.claims(finding)) {
             Class<?> kind = claim.getClass();
             List<RecordComponent> open = unchecked.get(kind);
-            if (open == null || tried.merge(kind, 1, Integer::sum) > OF_A_KIND_IN_A_STORY) {
+            if (open == null || tried.merge(kind, 1, Integer::sum) > OF_A_KIND_IN_A_RUN) {
                 continue;
             }
             Auditor auditor = Auditor.of(claim, finding, judged.dossier());

@@ -115,9 +115,10 @@ public final class Explanation {
                 .toList();
     }
 
-    /** Whether the story of a promise consists of such steps. */
+    /** Whether the story of a promise has those of such steps that matter. */
     public static boolean isAboutSessions(String subject, Dossier run) {
-        return (subject.equals("mutual-exclusion")
+        return (Waits.isAbout(subject)
+                        || subject.equals("mutual-exclusion")
                         || Checkers.COORDINATION.stream()
                                 .anyMatch(checker -> checker.name().equals(subject)))
                 && Wakings.possible(run);

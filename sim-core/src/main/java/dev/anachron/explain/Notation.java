@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.Events;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
@@ -26,7 +28,8 @@ final class Notation {
     private boolean entryExplained;
 
     Notation(Dossier run) {
-        this.era = Roles.era(run.trace());
+        Events events = run.trace().events();
+        this.era = !events.hasNoted(Fact.Role.class) && events.hasNoted(Fact.Accepted.class) ? "ballot" : Roles.era(run.trace());
     }
 
     void beginSentence() {

@@ -34,7 +34,7 @@ record StepSentences(Notation say) {
         } else if (step instanceof Step.Clock clock) {
             return clock(clock.clock());
         } else if (step instanceof Step.Stated stated) {
-            return fact(stated.noted()) + ".";
+            return new FactSentences(say).of(stated.noted()) + ".";
         } else if (step instanceof Step.Unaware unaware) {
             return say.name(unaware.own().node()) + " still believed that it led "
                     + Roles.reign((Fact.Role) unaware.own().fact())
@@ -191,62 +191,7 @@ record StepSentences(Notation say) {
                 + ".";
     }
 
-    private String fact(Noted noted) {
-        Fact fact = noted.fact();
-        if (fact instanceof Fact.Lease lease) {
-            return lease(lease, noted.node());
-        }
-        String node = say.name(noted.node());
-        if (fact instanceof Fact.Role role) {
-            return node + " became " + Roles.told(role);
-        } else if (fact instanceof Fact.Voted vote) {
-            return node + " voted for " + say.name(vote.candidate()) + " in " + vote.era() + " "
-                    + vote.epoch();
-        } else if (fact instanceof Fact.Append append) {
-            return node + " put " + say.entry(append.entry()) + " into its log: "
-                    + append.content().text();
-        } else if (fact instanceof Fact.Apply apply) {
-            return node + " applied " + say.entry(apply.entry()) + ": " + Notation.content(apply);
-        } else if (fact instanceof Fact.Chosen chosen) {
-            return node + " took this to be chosen for instance "
-                    + chosen.proposal().position() + ": " + chosen.value().text();
-        } else if (fact instanceof Fact.Truncate truncate) {
-            return node + " removed the end of its log from index " + truncate.fromIndex() + " on";
-        } else if (fact instanceof Fact.Snapshot snapshot) {
-            return node + " took over the snapshot of " + snapshot.last();
-        } else if (fact instanceof Fact.Ring ring) {
-            return "By its own clock, " + node + " took a step in the change of the ring: it "
-                    + ring.step().words();
-        } else if (fact instanceof Fact.Event event) {
-            return node + switch (event.kind()) {
-                case WORKS -> " took a step of its own";
-                case SENDS -> " sent a message";
-                case RECEIVES -> " received a message";
-            } + " at logical time " + event.time();
-        } else if (fact instanceof Fact.SessionEnds end) {
-            return node + " counted " + SimTime.length(end.silentNanos())
-                    + " without a sign of life from " + say.name(Znodes.client(end.session()))
-                    + ", and ended its session";
-        }
-        return node + " noted: " + fact.text();
-    }
 
-    private String lease(Fact.Lease lease, NodeId node) {
-        String client = say.name(lease.client());
-        return switch (lease.change()) {
-            case GIVEN ->
-                client + " was given the " + lease.lock() + " with token " + lease.token();
-            case RELEASED ->
-                client + " gave "
-                        + (lease.lock().equals(Command.Acquire.ELECTION)
-                                ? "up the lead"
-                                : "the " + lease.lock() + " back");
-            case EXPIRED ->
-                "By the clock of " + say.name(node) + ", the lease of " + client + " had expired";
-            case SESSION_ENDED ->
-                client + "'s session was over, and its node in /" + lease.lock() + " vanished";
-        };
-    }
 
     private String ofSession(Step step) {
         if (step instanceof Step.Woken woken) {
