@@ -106,7 +106,8 @@ final class ChangePaths {
         if (!with.isEmpty()) {
             story.add(new Copy.Holders(atNanos, change, with, without));
         }
-        return without;
+        // An empty log is that of a watcher, unless this is the first entry.
+        return without.isEmpty() ? story.part.shard().nodes().stream().filter(node -> !with.contains(node)).toList() : without;
     }
 
     private void tellVersions(Copies then, VersionPresence versions, long atNanos) {
