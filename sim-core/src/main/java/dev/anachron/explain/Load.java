@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import java.util.Collections;
+import dev.anachron.base.Interval;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.Request;
@@ -30,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <table>
  *   <caption>Rules</caption>
  *   <tr><th>claim</th><th>when</th></tr>
- *   <tr><td>slow work</td><td>one handler of a node that was not paused took 100 ms</td></tr>
- *   <tr><td>queue</td><td>a message waited for 100 ms at a node that was not paused</td></tr>
+ *   <tr><td>slow work</td><td>handlers of 20 ms or more filled a quarter of the time</td></tr>
+ *   <tr><td>queue</td><td>messages waited for 100 ms, and much longer than any one handler took</td></tr>
  *   <tr><td>more messages</td><td>that node got half as many again of one type as in the same time before</td></tr>
  * </table>
  */
@@ -41,8 +44,9 @@ final class Load {
     /** In a shorter time chance decides how many messages are sent. */
     private static final long COMPARABLE_NANOS = 500 * SimTime.MILLI;
 
-    private static final double MUCH_MORE = 1.5;
-    private static final int SLOW_NODES_AT_MOST = 2;
+    private static final long SLOW_NANOS = 20 * SimTime.MILLI;
+ private static final double MUCH_MORE = 1.5;
+    private static final int SLOW_NODES_AT_MOST = 5;
 
     private final ClusterTimeline timeline;
     private final long fromNanos;
@@ -52,13 +56,13 @@ final class Load {
     private final Map<NodeId, Request> latest = new TreeMap<>();
 
     private static final class Node {
-        /** Whether a path came to it. */
-        boolean reached;
+        
 
         /** Inputs whose effects have not been seen yet. One that is urgent may come between. */
         final Deque<Input> working = new ArrayDeque<>();
 
-        Path.@Nullable SlowWork slowest;
+        final List<Path.SlowWork> slow = new ArrayList<>();
+ long queueUntilNanos;
         long queueSinceNanos = SimTime.NEVER;
         long longestWaitNanos;
         long taken;
@@ -78,9 +82,6 @@ final class Load {
         return nodes.computeIfAbsent(id, unused -> new Node());
     }
 
-    void reached(NodeId id) {
-        node(id).reached = true;
-    }
 
     /** Work that began in time may end later, but not much later. */
     boolean isOver(TraceEvent next) {
@@ -117,13 +118,11 @@ final class Load {
         }
         node.working.clear();
         long tookNanos = effect.atNanos() - input.atNanos();
-        long longestNanos = node.slowest == null
-                ? LONG_NANOS - 1
-                : node.slowest.untilNanos() - node.slowest.atNanos();
+        
         if (effect.atNanos() > fromNanos
-                && tookNanos > longestNanos
+                && tookNanos >= threshold(SLOW_NANOS)
                 && timeline.stoppedNanos(id, input.atNanos(), effect.atNanos()) == 0) {
-            node.slowest = new Path.SlowWork(input.atNanos(), effect.atNanos(), id, wrote);
+            node.slow.add(new Path.SlowWork(input.atNanos(), effect.atNanos(), id, wrote));
         }
     }
 
@@ -141,13 +140,13 @@ final class Load {
 
     private void take(Delivered delivered, Node node) {
         long waitedNanos = delivered.atNanos() - delivered.arrivedNanos();
-        if (waitedNanos >= LONG_NANOS
-                && waitedNanos > node.longestWaitNanos
+        if (waitedNanos >= threshold(LONG_NANOS)
                 && timeline.stoppedNanos(
                                 delivered.to(), delivered.arrivedNanos(), delivered.atNanos())
                         == 0) {
             node.queueSinceNanos = Math.min(node.queueSinceNanos, delivered.arrivedNanos());
-            node.longestWaitNanos = waitedNanos;
+            node.queueUntilNanos = delivered.atNanos();
+ node.longestWaitNanos = Math.max(node.longestWaitNanos, waitedNanos);
         }
         if (delivered.message() instanceof Request request) {
             Request last = latest.getOrDefault(request.client(), request);
@@ -160,31 +159,6 @@ final class Load {
         }
     }
 
-    /** The claims about the nodes to which paths came, those that explain most first. */
-    List<Path> claims() {
-        nodes.values().removeIf(node -> !node.reached);
-        List<Path> claims = nodes.values().stream()
-                .map(node -> node.slowest)
-                .filter(Objects::nonNull)
-                .sorted(Comparator.comparingLong(work -> work.atNanos() - work.untilNanos()))
-                .limit(SLOW_NODES_AT_MOST)
-                .collect(Collectors.toCollection(ArrayList::new));
-        nodes.entrySet().stream()
-                .filter(one -> one.getValue().longestWaitNanos > 0)
-                .max(Comparator.comparingLong(one -> one.getValue().longestWaitNanos))
-                .ifPresent(busiest -> {
-                    Node node = busiest.getValue();
-                    more(busiest.getKey(), node).ifPresent(claims::add);
-                    claims.add(new Path.Queue(
-                            Math.max(fromNanos, node.queueSinceNanos),
-                            toNanos,
-                            busiest.getKey(),
-                            node.longestWaitNanos,
-                            node.taken,
-                            node.outdated));
-                });
-        return claims;
-    }
 
     private Optional<Path> more(NodeId id, Node node) {
         return node.during.entrySet().stream()
@@ -199,5 +173,42 @@ final class Load {
                 .filter(more -> comparedNanos >= COMPARABLE_NANOS
                         && more.count() > MUCH_MORE * more.before())
                 .map(more -> more);
+    }
+
+    /** In a short wait, shorter times count. */
+    private long threshold(long usualNanos) {
+        return Math.max(SimTime.MILLI, Math.min(usualNanos, (toNanos - fromNanos) / 4));
+    }
+
+    private long slowNanos(NodeId id, Interval time) {
+        return node(id).slow.stream().mapToLong(work -> time.overlapNanos(work.atNanos(), work.untilNanos())).sum();
+    }
+
+    /** Whether a node spent most of this time on slow work of its own. */
+    boolean isStuck(NodeId id, Interval time) {
+        return 2 * slowNanos(id, time) > time.nanos();
+    }
+
+    /** The slow work of these nodes in a part of the time, or else the longest queue. */
+    List<Path> claims(Interval time, List<NodeId> ids) {
+        List<Path> claims = ids.stream()
+                .filter(id -> 4 * slowNanos(id, time) > time.nanos())
+                .sorted(Comparator.comparingLong(id -> -slowNanos(id, time)))
+                .limit(SLOW_NODES_AT_MOST)
+                .map(id -> Collections.max(node(id).slow, Comparator.comparingLong(work -> time.overlapNanos(work.atNanos(), work.untilNanos()))))
+                .collect(Collectors.toCollection(ArrayList::new));
+        ids.stream().filter(id -> hasQueue(node(id), time)).max(Comparator.comparingLong(id -> node(id).longestWaitNanos)).ifPresent(id -> {
+            Node node = node(id);
+            claims.add(new Path.Queue(fromNanos, toNanos, id, node.longestWaitNanos, node.taken, node.outdated));
+            more(id, node).ifPresent(claims::add);
+        });
+        return claims;
+    }
+
+    /** Messages that wait behind a few slow handlers are no overload. */
+    private static boolean hasQueue(Node node, Interval time) {
+        return node.longestWaitNanos > 0
+                && 3 * time.overlapNanos(node.queueSinceNanos, node.queueUntilNanos) > time.nanos()
+                && node.slow.stream().allMatch(work -> work.nanos() < LONG_NANOS && 3 * work.nanos() < node.longestWaitNanos);
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import java.util.Collection;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Path.End;
 import dev.anachron.explain.Path.Purpose;
@@ -28,11 +30,18 @@ final class MessageEnds {
 
     private final StoryBuilder story;
     private final long untilNanos;
+    private final long lateNanos;
     private final Map<Long, Sent> underWay = new LinkedHashMap<>();
-    private final Map<List<Object>, Path.Messages> bySender = new LinkedHashMap<>();
+    private final Map<List<Object>, Path.Messages> byLink = new LinkedHashMap<>();
 
     /** For messages that were needed by this moment. */
     MessageEnds(StoryBuilder story, long untilNanos) {
+ this(story, untilNanos, LONG_NANOS);
+ }
+
+ /** Messages that take this long count as late, too. */
+ MessageEnds(StoryBuilder story, long untilNanos, long lateNanos) {
+ this.lateNanos = Math.min(lateNanos, LONG_NANOS);
         this.story = story;
         this.untilNanos = untilNanos;
     }
@@ -68,7 +77,7 @@ final class MessageEnds {
             count(sent, disturbance, arrivedNanos);
         } else if (stop != null && stop.began().change() == ProcessChanged.Change.PAUSED) {
             count(sent, End.RECEIVER_PAUSED, stop.began().fault(), SimTime.NEVER);
-        } else if (arrivedNanos != SimTime.NEVER && arrivedNanos - sent.atNanos() >= LONG_NANOS) {
+        } else if (arrivedNanos != SimTime.NEVER && arrivedNanos - sent.atNanos() >= lateNanos) {
             count(sent, End.LATE, TraceEvent.NO_FAULT, arrivedNanos);
         } else if (handledNanos > untilNanos) {
             count(sent, End.UNDER_WAY, TraceEvent.NO_FAULT, handledNanos);
@@ -94,7 +103,7 @@ final class MessageEnds {
                 List.of(sent.message().type()),
                 story.strike(fault),
                 arrivedNanos == SimTime.NEVER ? 0 : arrivedNanos - sent.atNanos());
-        bySender.merge(List.of(end, one.purpose(), fault, sent.from()), one, Path.Messages::plus);
+        byLink.merge(List.of(end, one.purpose(), fault, sent.from(), sent.to()), one, Path.Messages::plus);
     }
 
     private static Purpose purpose(Sent sent) {
@@ -108,9 +117,8 @@ final class MessageEnds {
 
     /** The ends, after the whole trace: first those for which the violation needs a fault, then the most frequent ones. */
     List<Path.Messages> ends() {
-        underWay.forEach((id, sent) -> classify(
-                sent, story.trace().aftermath().underWay().get(id), SimTime.NEVER, SimTime.NEVER));
-        underWay.clear();
+        Map<List<?>, Path.Messages> bySender = new LinkedHashMap<>();
+ byLink().forEach(some -> bySender.merge(Arrays.asList(some.end(), some.purpose(), some.fault(), some.by()), some, Path.Messages::plus));
         return Tally.sum(
                         bySender.values(),
                         some -> Arrays.asList(some.end(), some.purpose(), some.fault(), some.to()),
@@ -123,5 +131,12 @@ final class MessageEnds {
     /** Whether the violation needs the fault that ended these messages. */
     boolean isNeeded(Path.Messages some) {
         return some.fault() != null && story.causes.needs(some.fault());
+    }
+
+    /** The ends on each link, after the whole trace. */
+    Collection<Path.Messages> byLink() {
+        underWay.forEach((id, sent) -> classify(sent, story.trace().aftermath().underWay().get(id), SimTime.NEVER, SimTime.NEVER));
+        underWay.clear();
+        return byLink.values();
     }
 }

@@ -1,4 +1,100 @@
 package dev.anachron.explain;
 
+import java.util.Comparator;
+import java.util.List;
+import dev.anachron.base.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.history.Operation;
+import java.util.stream.Stream;
+
 /** A claim about why clients had to wait, or leaders changed. */
-public non-sealed interface OutageClaim extends Claim {}
+public sealed interface OutageClaim extends Claim {
+
+    /**
+     * A client got no answer.
+     *
+     * @param slow the operation that took all this time, if it succeeded
+     * @param stretches in the order of time; short ones are left out
+     * @param healedNanos the end of the last fault, if it ended in that time; otherwise {@code SimTime.NEVER}
+     * @param lasted whether the client got no answer later, either
+     */
+    record Outage(long atNanos, long fromNanos, NodeId client, String shard, @Nullable Operation slow, List<Stretch> stretches, long healedNanos, boolean lasted) implements OutageClaim {
+
+        /** The stretches, the longest first. */
+        public List<Stretch> byLength() {
+            return stretches.stream().sorted(Comparator.comparingLong(one -> -one.nanos())).toList();
+        }
+    }
+
+    /**
+     * A part of an outage in which the client waited for the same thing.
+     *
+     * @param waits where its requests were stuck
+     * @param obstacles what kept them there, the most important first
+     */
+    record Stretch(long atNanos, long untilNanos, List<Path> waits, List<Claim> obstacles) implements OutageClaim {
+
+        public long nanos() {
+            return untilNanos - atNanos;
+        }
+
+        /** The waits, and then the obstacles. */
+        public Stream<Claim> claims() {
+            return Stream.concat(waits.stream(), obstacles.stream());
+        }
+    }
+
+    /**
+     * Nodes did not run in all this time.
+     *
+     * @param total the number of all nodes
+     * @param noMajority whether the nodes elect leaders, and at most half of them ran
+     */
+    record Stopped(long atNanos, long untilNanos, List<NodeId> down, List<NodeId> paused, int total, boolean noMajority) implements OutageClaim {}
+
+    /**
+     * Nodes that ran sent nothing.
+     *
+     * @param disk whether their disks were faulty; then messages that do not wait for a disk do not count
+     */
+    record Mute(long atNanos, long untilNanos, List<NodeId> nodes, boolean disk) implements OutageClaim {}
+
+    /**
+     * No message passed between two sides of a partition.
+     *
+     * @param near the nodes and clients on the side of this client, without itself
+     * @param reached the number of nodes among them
+     * @param total the number of all nodes
+     */
+    record Sides(long atNanos, long untilNanos, NodeId client, List<NodeId> near, List<NodeId> far, int reached, int total) implements OutageClaim {}
+
+    /** The clocks by which nodes measure time-outs had the wrong speed; see {@link ClockLine#driftPpb}. */
+    record TimerDrift(long atNanos, long untilNanos, List<NodeId> nodes, long driftPpb) implements OutageClaim {}
+
+    /**
+     * Timers made nodes leave their roles, or a client give up.
+     *
+     * @param answerNanos the round trip of an answer that came after such a time-out; 0 for none
+     */
+    record TimedOut(long atNanos, long untilNanos, List<NodeId> parties, long count, long shortestNanos, long longestNanos, long answerNanos) implements OutageClaim {}
+
+    /** The messages that a leader's timer sends kept reaching these nodes, and none of them stood for election. */
+    record HeartbeatsWentOn(long atNanos, long untilNanos, NodeId leader, List<NodeId> followers) implements OutageClaim {}
+
+    /** The timer for the next heartbeat of a leader ran from the first moment to the last. */
+    record LateHeartbeat(long atNanos, long untilNanos, NodeId leader) implements OutageClaim {}
+
+    /**
+     * The beginning of the end of a leader: another node stood for election, or the leader itself gave up.
+     *
+     * @param silentNanos for how long the other node had not heard it, if a timer made that stand; otherwise 0
+     */
+    record LeaderLost(long atNanos, NodeId leader, NodeId node, long silentNanos, List<Claim> obstacles) implements OutageClaim {}
+
+    /**
+     * Leaders changed again and again.
+     *
+     * @param typical a loss of the commonest kind
+     */
+    record Elections(long atNanos, long fromNanos, String shard, long count, LeaderLost typical) implements OutageClaim {}
+}

@@ -1,254 +1,149 @@
 package dev.anachron.explain;
 
-import dev.anachron.base.Interval;
-import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
-import dev.anachron.check.measure.Outages;
-import dev.anachron.check.measure.Waits;
-import dev.anachron.trace.Span;
-import dev.anachron.trace.TraceEvent.FaultChanged;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import dev.anachron.base.Interval;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import dev.anachron.base.NodeId;
+import dev.anachron.history.Operation;
+import dev.anachron.check.measure.Outages;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.base.SimTime;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent;
 
-/**
- * The story of something that did not happen: an answer, or a leader that lasts. Its steps tell where the paths ended. Its
- * conclusion has what the client met, what was awaited, and then the obstacles: load, the messages that each necessary
- * fault ended, and a refusal.
- */
+import dev.anachron.explain.OutageClaim.Stretch;
+
+/** The story of an answer that did not come. Its steps are the stretches of the outage, each with its obstacles. */
 final class OutageStory {
-    private static final int OF_A_KIND_AT_MOST = 3;
 
-    /** What happened to fewer than one in this many requests or messages is left out. */
+    /** What took less than one such part of an outage is left out. */
     static final int FEW = 20;
 
-    private static final long SHORT_NANOS = 50 * SimTime.MILLI;
+    private static final int STRETCHES_AT_MOST = 4;
+    private static final int LEADERS_AT_MOST = 2;
 
     private final StoryBuilder story;
-    private final long fromNanos;
-    private final long toNanos;
+    private final NodeId client;
+    private final Interval time;
     private final RequestPaths paths;
-    private final List<Path.Messages> ends;
-    private final List<Path.Messages> lost;
-    private final List<Path.Refused> refused;
-    private final List<Path> load;
+    private final Load load;
+    private final Timeouts timeouts;
 
-    private OutageStory(Waits.Wait wait, StoryBuilder story) {
+    OutageStory(StoryBuilder story, NodeId client, Interval time) {
         this.story = story;
-        this.fromNanos = wait.fromNanos();
-        this.toNanos = wait.toNanos();
-        this.paths = new RequestPaths(story, wait.client(), fromNanos, toNanos);
-        this.ends = paths.messages.ends().stream()
-                .filter(some -> some.end() != Path.End.UNDER_WAY)
-                .filter(some -> some.end() != Path.End.LATE
-                        || paths.messages.isNeeded(some)
-                        || some.tookNanos() >= SHORT_NANOS)
-                .toList();
-        List<Path.Messages> between =
-                ends.stream().filter(some -> !concerns(some, wait.client())).toList();
-        boolean needed = between.stream().anyMatch(paths.messages::isNeeded);
-        this.lost = tell(
-                between.stream().filter(some -> !needed || mayConclude(some)), OF_A_KIND_AT_MOST);
-        this.refused = tell(paths.reasons.refusals().stream(), OF_A_KIND_AT_MOST);
-        this.load = paths.load.claims();
-        load.forEach(story::add);
+        this.client = client;
+        this.time = time;
+        this.paths = new RequestPaths(story.trace(), client, time);
+        this.load = new Load(story.timeline(), time.fromNanos(), time.toNanos());
+        this.timeouts = new Timeouts(story.timeline(), time);
     }
 
-    static List<Claim> of(Waits.Wait wait, StoryBuilder story) {
-        OutageStory outage = new OutageStory(wait, story);
-        ElectionSteps elections = new ElectionSteps(story, wait.fromNanos(), wait.toNanos());
-        List<Path> leaderless = elections.tell();
-        NodeId client = wait.client();
-        return story.end(
-                wait.fromNanos(),
-                wait.toNanos(),
-                client == null
-                        ? elections.conclusion()
-                        : outage.outage(client, outage.tellWait(client, leaderless)));
-    }
-
-    /** Tells what happened to the client; returns the claims for the conclusion. */
-    private List<Path> tellWait(NodeId client, List<Path> leaderless) {
-        List<Path.Repeated> requests = tell(
-                Stream.concat(
-                                ends.stream().filter(some -> concerns(some, client)),
-                                paths.requests())
-                        .sorted(Comparator.comparingLong(path -> -path.count())),
-                OF_A_KIND_AT_MOST + 1);
-        SessionSteps.between(story.part, fromNanos, toNanos, client).forEach(story::add);
-        boolean withoutLeader = !leaderless.isEmpty() && covers(leaderless.get(0), 2);
-
-        Set<Path> seen = new LinkedHashSet<>(withoutLeader ? leaderless : commonest(requests));
-        seen.addAll(awaited(client, withoutLeader));
-        boolean heldUp = withoutLeader
-                || requests.stream().anyMatch(path -> !(path instanceof Path.Messages));
-        List<Path> obstacles = obstacles(withoutLeader, heldUp);
-        seen.addAll(obstacles);
-        // That a node without a leader refuses clients is no news.
-        refused.stream()
-                .filter(path -> covers(path, obstacles.isEmpty() ? 4 : 2)
-                        && !(withoutLeader && path.to().contains(client)))
-                .findFirst()
-                .ifPresent(seen::add);
-        // A client whose request is still on its way, or with a node, has no reason to send
-        // anything.
-        paths.silence()
-                .filter(silent -> silent.paused()
-                        || ((seen.isEmpty()
-                                        || silent.untilNanos() - silent.atNanos() >= SHORT_NANOS)
-                                && requests.stream()
-                                        .noneMatch(path -> isPending(
-                                                path,
-                                                (silent.atNanos() + silent.untilNanos()) / 2))))
-                .ifPresent(seen::add);
-        seen.forEach(story::add);
-        return List.copyOf(seen);
-    }
-
-    /** What happened to most requests. A node's own reason says most, and an answer that puts the client off least. */
-    private List<Path> commonest(List<Path.Repeated> requests) {
-        List<Path.Repeated> all = requests.stream()
-                .filter(path -> mayConclude(path) || covers(path, 2))
-                .toList();
-        return all.stream()
-                .filter(path -> 3 * path.count() > all.get(0).count())
-                .<Path>map(path -> path)
-                .min(Comparator.comparingInt(path ->
-                        path instanceof Path.Unanswered kept && !kept.what().isEmpty()
-                                ? 0
-                                : path instanceof Path.PutOff ? 2 : 1))
-                .stream()
-                .toList();
-    }
-
-    /** Without a leader, the commonest waits of nodes that lasted; otherwise what the client itself waited for in the end. */
-    private List<Path.Waited> awaited(NodeId client, boolean withoutLeader) {
-        List<Path.Waited> waits = paths.reasons.waits();
-        List<Path.Waited> commonest = tell(waits.stream(), 2);
-        if (!withoutLeader) {
-            return waits.stream()
-                    .filter(path -> path.by().contains(client))
-                    .max(Comparator.comparingLong(Path::untilNanos))
-                    .stream()
-                    .toList();
+    /** The steps and the conclusion. */
+    List<Claim> tell() {
+        OutageClaim.Outage outage = conclusion();
+        if (outage.stretches().stream().flatMap(Stretch::claims).anyMatch(one -> one instanceof Path.Leaderless || one instanceof OutageClaim.TimedOut || one instanceof OutageClaim.Sides)) {
+            StoryBuilder.last(story.timeline().leaderships().stream().filter(led -> led.fromNanos() >= time.fromNanos() && led.fromNanos() <= time.toNanos()).toList(), LEADERS_AT_MOST).forEach(led -> story.state(led.began()));
         }
-        List<Path.Waited> lasting =
-                commonest.stream().filter(path -> covers(path, 2)).toList();
-        return lasting.isEmpty()
-                ? commonest.stream().max(Comparator.comparingLong(Path::atNanos)).stream()
-                        .toList()
-                : lasting;
+        SessionSteps.between(story.part, time.fromNanos(), time.toNanos(), client).forEach(story::add);
+        outage.stretches().forEach(story::add);
+        // The sentence of a stretch has its first obstacle.
+        outage.byLength().stream().limit(1).flatMap(longest -> longest.obstacles().stream().skip(1)).filter(one -> !(one instanceof Path.SlowWork)).forEach(story::add);
+        List<Claim> claims = new ArrayList<>(story.end(time.fromNanos(), time.toNanos(), null));
+        claims.add(outage);
+        return claims;
     }
 
-    /** The load, and the messages that the necessary faults ended. Other messages matter only if nodes held the client up. */
-    private List<Path> obstacles(boolean withoutLeader, boolean heldUp) {
-
-        Map<Optional<FaultChanged>, Path> byFault = new LinkedHashMap<>();
-        Stream.of(
-                        lost.stream()
-                                .filter(paths.messages::isNeeded)
-                                .sorted(Comparator.comparing(
-                                        some -> withoutLeader && isToFormerLeader(some)))
-                                .limit(load.isEmpty() ? 1 : 0),
-                        ends.stream()
-                                .filter(some -> paths.messages.isNeeded(some) && covers(some, 5)))
-                .flatMap(some -> some)
-                .forEach(some -> byFault.putIfAbsent(Optional.ofNullable(some.fault()), some));
-        Stream<? extends Path> found = byFault.isEmpty()
-                ? lost.stream()
-                        .filter(some ->
-                                heldUp && load.isEmpty() && covers(some, 4) && mayConclude(some))
-                        .limit(1)
-                : byFault.values().stream().limit(OF_A_KIND_AT_MOST);
-        return Stream.of(
-                        load.stream().limit(1),
-                        load.stream().filter(Path.Queue.class::isInstance),
-                        found.sorted(Comparator.comparingLong(Path::atNanos)))
-                .<Path>flatMap(some -> some)
-                .toList();
+    /** Reads the trace, and once more if parts of the outage turn out to be alike. */
+    OutageClaim.Outage conclusion() {
+        List<Interval> parts = new Stretches(story, client, time).find();
+        List<Stretch> stretches = stretches(parts, true);
+        List<Interval> joined = longest(joined(stretches));
+        stretches = parts.containsAll(joined) ? stretches.stream().filter(one -> joined.contains(new Interval(one.atNanos(), one.untilNanos()))).toList() : stretches(joined, false);
+        long healedNanos = story.strikes(time.fromNanos(), time.toNanos()).stream().mapToLong(Span::toNanos).max().orElse(SimTime.NEVER);
+        List<Operation> answered = story.part.history().operations().stream().filter(one -> one.ok() && one.client().equals(client) && one.returnedNanos() >= time.toNanos()).toList();
+        return new OutageClaim.Outage(
+                time.toNanos(), time.fromNanos(), client, shard(),
+                answered.stream().filter(one -> one.invokedNanos() == time.fromNanos() && one.returnedNanos() == time.toNanos()).findFirst().orElse(null),
+                stretches.stream().filter(one -> one.claims().findAny().isPresent()).toList(),
+                healedNanos >= time.fromNanos() && healedNanos <= time.toNanos() ? healedNanos : SimTime.NEVER,
+                answered.isEmpty());
     }
 
-    private static boolean concerns(Path.Messages some, @Nullable NodeId client) {
-        return client != null && (some.by().contains(client) || some.to().contains(client));
+    private List<Stretch> stretches(List<Interval> parts, boolean first) {
+        List<Traffic> traffic = parts.stream().map(part -> new Traffic(story, part)).toList();
+        for (TraceEvent event : story.trace().events()) {
+            if (load.isOver(event) && traffic.stream().allMatch(one -> one.messages.isOver(event))) {
+                break;
+            } else if (first) {
+                load.take(event);
+                paths.take(event);
+                timeouts.take(event);
+            }
+            for (Traffic one : traffic) {
+                Sent handled = one.take(event);
+                if (handled != null && paths.isTooLate(handled, event.atNanos())) {
+                    one.messages.count(handled, Path.End.GIVEN_UP, TraceEvent.NO_FAULT, event.atNanos());
+                }
+            }
+        }
+        paths.end();
+        return traffic.stream().map(one -> new StretchStory(new StretchWaits(story, client, one.time, paths, load), one, timeouts).tell()).toList();
     }
 
-    private static boolean isPending(Path path, long atNanos) {
-        return path.atNanos() < atNanos
-                && (path instanceof Path.Unanswered
-                        || (path instanceof Path.Messages some
-                                && some.end() == Path.End.LATE
-                                && some.untilNanos() + some.tookNanos() > atNanos));
+    private List<Interval> joined(List<Stretch> stretches) {
+        List<Interval> parts = new ArrayList<>();
+        for (int i = 0; i < stretches.size(); i++) {
+            Stretch one = stretches.get(i);
+            boolean goesOn = i > 0 && goesOn(stretches.get(i - 1), one);
+            parts.add(new Interval(goesOn ? parts.remove(parts.size() - 1).fromNanos() : one.atNanos(), one.untilNanos()));
+        }
+        return parts;
     }
 
-    /** Whether a claim is about at least one such part of the outage. */
-    private boolean covers(Path path, int parts) {
-        return parts * (path.untilNanos() - path.atNanos()) >= toNanos - fromNanos;
+    /** A message that was lost or held keeps its receiver waiting after the fault, too. */
+    private boolean goesOn(Stretch before, Stretch next) {
+        boolean sameWait = gists(before.waits()).equals(gists(next.waits()));
+        if (FEW * (next.atNanos() - before.untilNanos()) > time.nanos()) {
+            return false;
+        } else if (next.obstacles().isEmpty()) {
+            return next.nanos() > before.nanos() && (sameWait || next.waits().stream().allMatch(Path.Silent.class::isInstance));
+        }
+        return sameWait && gists(before.obstacles()).stream().findFirst().equals(gists(next.obstacles()).stream().findFirst());
     }
 
-    /** A conclusion names no fault that other runs have shown to be needless. */
-    private boolean mayConclude(Path path) {
-        return !(path instanceof Path.Messages some)
-                || some.fault() == null
-                || paths.messages.isNeeded(some);
+    /** What claims of the same kind have in common, at whatever time. */
+    static List<Object> gists(List<? extends Claim> claims) {
+        return claims.stream().map(OutageStory::gist).toList();
     }
 
-    /** That the others could not reach the last leader says less than what else kept them from having a new one. */
-    private boolean isToFormerLeader(Path.Messages some) {
-        return story.timeline().leaderships().stream()
-                .filter(led -> led.fromNanos() <= fromNanos)
-                .reduce((one, later) -> later)
-                .filter(led -> some.to().equals(List.of(led.began().node())))
-                .isPresent();
+    private static Object gist(Claim claim) {
+        if (claim instanceof Path.Waited waited) {
+            return waited.to().equals(waited.by()) ? waited.what() : List.of(waited.by(), waited.what());
+        } else if (claim instanceof OutageClaim.Stopped stopped) {
+            return List.of(stopped.down(), stopped.paused());
+        } else if (claim instanceof OutageClaim.Sides sides) {
+            return sides.far();
+        }
+        return claim instanceof Path.Messages some ? some.end() : claim.getClass();
     }
 
-    /** Tells the first claims that are not rare, and returns them. What begins in the last moments belongs to the recovery. */
-    private <P extends Path.Repeated> List<P> tell(Stream<P> claims, int atMost) {
-        List<P> all = claims.filter(path -> toNanos - path.atNanos() >= (toNanos - fromNanos) / FEW)
-                .toList();
-        long most = all.stream().mapToLong(Path.Repeated::count).max().orElse(0);
-        List<P> told = all.stream()
-                .filter(path -> FEW * path.count() >= most || path.equals(all.get(0)))
-                .limit(atMost)
-                .toList();
-        told.forEach(story::add);
-        return told;
+    /** An outage of many short parts, as under a flapping link, is told as one. */
+    private List<Interval> longest(List<Interval> parts) {
+        List<Interval> longest = parts.stream().sorted(Comparator.comparingLong(part -> -part.nanos())).limit(STRETCHES_AT_MOST).sorted(Comparator.comparingLong(Interval::fromNanos)).toList();
+        return 2 * longest.stream().mapToLong(Interval::nanos).sum() > time.nanos() ? longest : List.of(time);
     }
 
     /** A story of transactions covers all shards, of which only one may have been silent. */
-    private String shard(NodeId client) {
+    private String shard() {
         return story.part.parts().stream()
                 .filter(part -> Outages.of(part)
                         .byClient()
                         .getOrDefault(client, List.of())
-                        .contains(new Interval(fromNanos, toNanos)))
+                        .contains(time))
                 .findFirst()
                 .orElse(story.part)
                 .shard()
                 .name();
-    }
-
-    private Conclusion outage(NodeId client, List<Path> seen) {
-        long healedNanos = story.strikes(fromNanos, toNanos).stream()
-                .mapToLong(Span::toNanos)
-                .max()
-                .orElse(SimTime.NEVER);
-        return new Conclusion.Outage(
-                toNanos,
-                fromNanos,
-                client,
-                shard(client),
-                seen,
-                healedNanos >= fromNanos && healedNanos <= toNanos ? healedNanos : SimTime.NEVER,
-                toNanos >= story.trace().endNanos()
-                        && story.part.history().operations().stream()
-                                .noneMatch(one -> one.ok()
-                                        && one.client().equals(client)
-                                        && one.returnedNanos() == toNanos));
     }
 }

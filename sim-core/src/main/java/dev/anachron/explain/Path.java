@@ -115,15 +115,16 @@ public sealed interface Path extends Claim {
     /** Nodes gave a client this kind of answer, and did not do what it had asked for. */
     record PutOff(Tally tally, Response answer) implements Repeated {}
 
-    /**
-     * Nodes took up requests of a client, and did not answer them for long or until the end.
-     *
-     * @param what that for which they waited; empty if they did not say
-     */
-    record Unanswered(Tally tally, String what) implements Repeated {}
+    /** Nodes took up requests of a client, and kept them waiting without giving a reason. */
+    record Unanswered(Tally tally) implements Repeated {}
 
     /** Nodes or clients waited for something, on their own account or for another party. */
-    record Waited(Tally tally, String what) implements Repeated {}
+    record Waited(Tally tally, String what) implements Repeated {
+
+        Waited plus(Waited other) {
+            return new Waited(tally.plus(other.tally), what);
+        }
+    }
 
     /**
      * No node led.
@@ -132,19 +133,7 @@ public sealed interface Path extends Claim {
      */
     record Leaderless(long atNanos, long untilNanos, String shard) implements Path {}
 
-    /**
-     * A node asked for votes again and again.
-     *
-     * @param voters the others that gave it one at some time; null if its protocol notes no votes
-     */
-    record Stood(
-            long atNanos,
-            long untilNanos,
-            NodeId node,
-            long count,
-            Fact.Role last,
-            @Nullable List<NodeId> voters)
-            implements Path {}
+    
 
     /**
      * A client sent nothing.
@@ -153,8 +142,8 @@ public sealed interface Path extends Claim {
      */
     record Silent(long atNanos, long untilNanos, NodeId client, boolean paused) implements Path {}
 
-    /** Nodes that ran all the time never asked for votes. */
-    record NeverStood(long atNanos, long untilNanos, List<NodeId> nodes) implements Path {}
+    /** No node stood for election. */
+    record NeverStood(long atNanos, long untilNanos) implements Path {}
 
     /**
      * Messages waited at a busy node.
@@ -172,7 +161,12 @@ public sealed interface Path extends Claim {
             implements Path {}
 
     /** One handler of a node took from the first moment to the last. */
-    record SlowWork(long atNanos, long untilNanos, NodeId node, boolean wrote) implements Path {}
+    record SlowWork(long atNanos, long untilNanos, NodeId node, boolean wrote) implements Path {
+
+ long nanos() {
+ return untilNanos - atNanos;
+ }
+ }
 
     /** A node was sent many more messages of one type than in the same time before. */
     record More(long atNanos, long untilNanos, NodeId node, String type, long count, long before)

@@ -35,32 +35,9 @@ record PathSentences(Notation say) {
             return say.names(answers.by()) + " answered " + say.names(answers.to()) + " "
                     + Notation.times(answers.count()) + until + ": " + answer(answers.answer())
                     + ".";
-        } else if (path instanceof Path.Unanswered requests) {
-            return say.names(requests.by()) + " took up "
-                    + Counts.grouped(requests.count(), "request") + " of "
-                    + say.names(requests.to()) + until
-                    + (requests.what().isEmpty()
-                            ? ", and kept " + (requests.count() == 1 ? "it" : "them") + " waiting."
-                            : ", and then " + each(requests.by()) + "waited for " + requests.what()
-                                    + ".");
-        } else if (path instanceof Path.Leaderless none) {
-            return "No node " + (none.shard().isEmpty() ? "" : "of " + none.shard() + " ")
-                    + "led from here on" + until + ".";
-        } else if (path instanceof Path.Stood stood) {
-            List<NodeId> voters = stood.voters();
-            return say.name(stood.node()) + " asked for votes " + Notation.times(stood.count())
-                    + until + ", at last in " + Roles.reign(stood.last())
-                    + (voters == null
-                            ? "."
-                            : voters.isEmpty()
-                                    ? "; no other node voted for it."
-                                    : "; " + say.names(voters) + " voted for it at some time.");
         } else if (path instanceof Path.NeverStood) {
-            return clause(path) + until + ".";
-        } else if (path instanceof Path.Silent silent) {
-            return say.name(silent.client()) + " sent nothing from here on" + until
-                    + (silent.paused() ? ", and was paused for most of that time." : ".");
-        } else if (path instanceof Path.Queue queue) {
+ return Notation.capitalised(clause(path)) + until + ".";
+ } else if (path instanceof Path.Queue queue) {
             return "Messages waited at " + say.name(queue.node()) + ", one of them for "
                     + SimTime.length(queue.longestNanos()) + "."
                     + (queue.outdated() == 0
@@ -91,7 +68,7 @@ record PathSentences(Notation say) {
         return text.toString();
     }
 
-    private String clause(Path path) {
+    String clause(Path path) {
         if (path instanceof Path.Messages messages) {
             return (messages.count() == 1 ? "one " : "") + messages(messages);
         } else if (path instanceof Path.Refused refused) {
@@ -99,10 +76,7 @@ record PathSentences(Notation say) {
         } else if (path instanceof Path.PutOff answers) {
             return say.names(answers.by()) + " answered \"" + answer(answers.answer()) + "\"";
         } else if (path instanceof Path.Unanswered requests) {
-            return say.names(requests.by()) + ", which it asked, "
-                    + (requests.what().isEmpty()
-                            ? "did not answer in time"
-                            : each(requests.by()) + "waited for " + requests.what());
+            return say.names(requests.by()) + " kept " + say.names(requests.to()) + " waiting";
         } else if (path instanceof Path.Waited waited) {
             return say.names(waited.by()) + " " + each(waited.by()) + "waited for " + waited.what();
         } else if (path instanceof Path.Queue queue) {
@@ -110,15 +84,13 @@ record PathSentences(Notation say) {
                     + (2 * queue.outdated() > queue.taken()
                             ? " with requests that clients had already repeated"
                             : " and kept messages waiting");
-        } else if (path instanceof Path.NeverStood none) {
-            return say.names(none.nodes()) + " never asked for votes";
+        } else if (path instanceof Path.NeverStood) {
+ return "no node stood for election";
         } else if (path instanceof Path.Silent silent) {
             return say.name(silent.client()) + (silent.paused() ? " was paused, and" : "")
                     + " sent nothing for " + SimTime.length(silent.untilNanos() - silent.atNanos());
         } else if (path instanceof Path.SlowWork work) {
-            return say.name(work.node()) + " needed "
-                    + SimTime.length(work.untilNanos() - work.atNanos())
-                    + (work.wrote() ? " for one write to its disk" : " for one piece of work");
+            return work(List.of(work));
         } else if (path instanceof Path.More more) {
             return say.name(more.node()) + " got many more " + more.type()
                     + " messages than before";
@@ -138,7 +110,7 @@ record PathSentences(Notation say) {
         String receivers = some.to().size() == 1 ? "which was " : "which were ";
         FaultChanged fault = some.fault();
         String took = SimTime.length(some.tookNanos()) + (one ? "" : " on average");
-        return noun + (one ? "" : "s") + " from " + say.names(some.by())
+        return noun + (one ? "" : "s") + (isAmong(some) ? " among " : " from ") + say.names(some.by())
                 + switch (some.end()) {
                     case RECEIVER_DOWN ->
                         " went to " + say.names(some.to()) + ", " + receivers + "down";
@@ -169,7 +141,7 @@ record PathSentences(Notation say) {
     }
 
     private String to(Path.Messages some) {
-        return " to " + say.names(some.to());
+        return isAmong(some) ? "" : " to " + say.names(some.to());
     }
 
     private String refusal(Path.Refused refused) {
@@ -177,20 +149,32 @@ record PathSentences(Notation say) {
         if (refused.type().isEmpty() && refused.to().equals(refused.by())) {
             return nodes + " did not follow its usual rule";
         }
-        return nodes + " refused "
-                + (refused.type().isEmpty() ? "" : "the " + refused.type() + " of ")
-                + say.names(refused.to());
+        boolean mutual = refused.by().size() > 1 && refused.to().stream().anyMatch(refused.by()::contains);
+ return nodes + " refused " + (refused.type().isEmpty() ? "" : "the " + refused.type() + " of ") + (mutual ? "another node" : say.names(refused.to()));
     }
 
     private String answer(Response response) {
         if (response instanceof Response.Redirect redirect) {
             NodeId leader = redirect.leader();
-            return leader == null ? "I know no leader" : "ask " + say.name(leader);
+            return leader == null ? "I cannot serve you, and know no other leader" : "ask " + say.name(leader);
         } else if (response instanceof Response.Busy busy) {
             return "not now, " + busy.why().text();
         } else if (response instanceof Response.Refused refused) {
             return "no, " + refused.why().text();
         }
         return response instanceof Response.Behind ? "I am behind" : "what you have seen is lost";
+    }
+
+    private static boolean isAmong(Path.Messages some) {
+        return some.by().size() > 1 && some.by().equals(some.to()) && some.end() != Path.End.RECEIVER_DOWN && some.end() != Path.End.RECEIVER_PAUSED;
+    }
+
+    /** The first slow work, with the other nodes whose work took as long. */
+    String work(List<Path.SlowWork> all) {
+        Path.SlowWork first = all.get(0);
+        List<Path.SlowWork> alike = all.stream().filter(one -> one.wrote() == first.wrote() && 10 * Math.abs(one.nanos() - first.nanos()) < first.nanos()).toList();
+        List<NodeId> nodes = alike.stream().map(Path.SlowWork::node).sorted().toList();
+        boolean equal = alike.stream().allMatch(one -> Math.abs(one.nanos() - first.nanos()) < SimTime.MILLI);
+        return say.names(nodes) + " " + each(nodes) + "needed " + (equal ? "" : "about ") + SimTime.length(first.nanos()) + (first.wrote() ? " for one write to its disk" : " for one piece of work");
     }
 }

@@ -38,6 +38,11 @@ final class Reasons {
 
     /** The most frequent first. Each node's refusals of a type have its commonest reason, and nodes that share it are named together. */
     List<Path.Refused> refusals() {
+ return sum(refusals);
+ }
+
+ /** As {@link #refusals}. */
+ static List<Path.Refused> sum(List<Path.Refused> refusals) {
         List<Path.Refused> byReason = Tally.sum(
                 refusals, one -> List.of(one.by(), one.type(), one.why()), Path.Refused::plus);
         List<Path.Refused> byNode =
@@ -50,6 +55,6 @@ final class Reasons {
         return Tally.sum(
                 waits,
                 Path.Waited::what,
-                (one, other) -> new Path.Waited(one.tally().plus(other.tally()), one.what()));
+                Path.Waited::plus);
     }
 }

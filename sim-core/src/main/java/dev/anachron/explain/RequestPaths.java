@@ -1,208 +1,190 @@
 package dev.anachron.explain;
 
-import dev.anachron.base.Described;
-import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
-import dev.anachron.history.Outcome;
-import dev.anachron.spi.Fact;
-import dev.anachron.spi.Request;
-import dev.anachron.spi.Response;
-import dev.anachron.spi.Routed;
-import dev.anachron.trace.CausalGraph;
-import dev.anachron.trace.Reason;
-import dev.anachron.trace.TraceEvent;
-import dev.anachron.trace.TraceEvent.Completed;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.Sent;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import dev.anachron.trace.CausalGraph;
+import java.util.Collection;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.base.Described;
+import dev.anachron.spi.Fact;
+import dev.anachron.base.Interval;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
+import dev.anachron.base.NodeId;
+import dev.anachron.trace.TraceEvent.Noted;
 import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.anachron.history.Outcome;
+import java.util.function.Predicate;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import dev.anachron.spi.Routed;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.base.SimTime;
+import java.util.stream.Stream;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import java.util.TreeMap;
 
-/**
- * Follows what a client asked for during a stretch of time. A path goes from a message to those that its handler sends. A
- * node that keeps somebody waiting may act later and for several at once, so from then on all of its messages are followed.
- */
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.TraceEvent.Completed;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** Follows the requests of a client during an outage: which nodes kept them, for what, and which put the client off. */
 final class RequestPaths {
-    /** A request that is answered sooner has not waited. */
-    private static final long LONG_NANOS = 100 * SimTime.MILLI;
 
-    private final StoryBuilder story;
-    private final @Nullable NodeId client;
-    private final long fromNanos;
-    private final long toNanos;
+    private final NodeId client;
+    private final Interval outage;
 
-    final MessageEnds messages;
-    final Reasons reasons = new Reasons();
-    final Load load;
-
-    /** The parties all of whose messages are followed. */
-    private final Set<NodeId> waiting = new TreeSet<>();
-
-    /** By the number of its input, a followed message that was handled. */
-    private final Map<Integer, Delivered> handled = CausalGraph.recent();
+    final WaitTimes waits = new WaitTimes();
 
     private final Deque<Reason> given;
 
-    /** Requests that nodes have taken up and not answered. */
-    private final Map<Attempt, Delivered> open = new LinkedHashMap<>();
+    /** By the number of its input, a message that was handled. */
+    private final Map<Integer, Delivered> handled = CausalGraph.recent();
 
-    private final Map<NodeId, String> awaited = new TreeMap<>();
+    private final List<Path.Refused> refusals = new ArrayList<>();
     private final List<Path.PutOff> putOff = new ArrayList<>();
+    private final List<Sent> asked = new ArrayList<>();
+
+    /** The requests that nodes took up, and when they were answered. */
+    private final Map<Attempt, Delivered> taken = new LinkedHashMap<>();
+
+    private final Map<Attempt, Long> answeredNanos = new LinkedHashMap<>();
 
     /** The serial numbers of the client's latest request, and of those that it gave up. */
     private long serial;
 
-    private final Set<Long> givenUp = new TreeSet<>();
+    private final Map<Long, Long> givenUpNanos = new TreeMap<>();
 
-    private long askedNanos;
-    private long silentSinceNanos;
-    private long silentNanos;
+    private record Attempt(long serial, long attempt) {}
 
-    private record Attempt(NodeId node, long serial, long attempt) {}
-
-    /**
-     * Reads the trace.
-     *
-     * @param client null to follow only the nodes that ask for votes
-     */
-    RequestPaths(StoryBuilder story, @Nullable NodeId client, long fromNanos, long toNanos) {
-        this.story = story;
+    RequestPaths(Trace trace, NodeId client, Interval outage) {
         this.client = client;
-        this.fromNanos = fromNanos;
-        this.toNanos = toNanos;
-        this.askedNanos = fromNanos;
-        this.messages = new MessageEnds(story, toNanos);
-        this.load = new Load(story.timeline(), fromNanos, toNanos);
-        this.given = new ArrayDeque<>(Reasons.between(
-                story.trace(), fromNanos, toNanos - (toNanos - fromNanos) / OutageStory.FEW));
-        if (client != null) {
-            waiting.add(client);
-        }
-        for (TraceEvent event : story.trace().events()) {
-            if (messages.isOver(event) && load.isOver(event)) {
-                break;
-            }
-            load.take(event);
-            take(event);
-        }
-        explainUpTo(SimTime.NEVER);
-        asked(toNanos);
+        this.outage = outage;
+        this.given = new ArrayDeque<>(Reasons.between(trace, outage.fromNanos(), outage.toNanos()));
     }
 
-    private void asked(long atNanos) {
-        if (atNanos - askedNanos > silentNanos) {
-            silentSinceNanos = askedNanos;
-            silentNanos = atNanos - askedNanos;
-        }
-        askedNanos = atNanos;
-    }
-
-    /** The longest time in which the client sent nothing, if that is most of all. */
-    Optional<Path.Silent> silence() {
-        if (client == null || 2 * silentNanos <= toNanos - fromNanos) {
-            return Optional.empty();
-        }
-        long untilNanos = silentSinceNanos + silentNanos;
-        long pausedNanos = story.timeline().stoppedNanos(client, silentSinceNanos, untilNanos);
-        return Optional.of(new Path.Silent(
-                silentSinceNanos, untilNanos, client, 2 * pausedNanos > silentNanos));
-    }
-
-    private void take(TraceEvent event) {
-        explainUpTo(event.atNanos() - 1);
-        Sent taken = messages.take(event);
-        if (taken != null) {
-            handle((Delivered) event);
-            if (taken.to().equals(client)
-                    && response(taken) instanceof Response.Done done
-                    && givenUp.contains(done.serial())) {
-                messages.count(taken, Path.End.GIVEN_UP, TraceEvent.NO_FAULT, event.atNanos());
-            }
-        } else if (event.atNanos() < fromNanos || event.atNanos() > toNanos) {
+    /** Takes the next event of the trace. */
+    void take(TraceEvent event) {
+        long atNanos = event.atNanos();
+        if (atNanos < outage.fromNanos() || atNanos > outage.toNanos()) {
             return;
-        } else if (event instanceof Sent sent && isFollowed(sent)) {
-            messages.follow(sent);
-            answer(sent);
-            if (sent.from().equals(client)) {
-                asked(sent.atNanos());
-                serial = sent.message() instanceof Request request ? request.serial() : serial;
+        }
+        explainUpTo(atNanos - 1);
+        if (event instanceof Delivered message) {
+            handled.put(message.number(), message);
+            if (message.message() instanceof Request request && message.from().equals(client)) {
+                taken.putIfAbsent(new Attempt(request.serial(), request.attempt()), message);
             }
-        } else if (event instanceof Completed end
-                && end.client().equals(client)
-                && !end.outcome().equals(Outcome.OK.text())) {
-            givenUp.add(serial);
-        } else if (event instanceof Noted noted
-                && noted.fact() instanceof Fact.Role role
-                && role.stands()) {
-            waiting.add(noted.node());
+        } else if (event instanceof Sent sent) {
+            send(sent);
+        } else if (event instanceof Completed end && end.client().equals(client)) {
+            waits.end(atNanos, one -> one.party().equals(client) && !one.node().equals(client));
+            if (!end.outcome().equals(Outcome.OK.text())) {
+                givenUpNanos.putIfAbsent(serial, atNanos);
+            }
+        } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Role) {
+            waits.end(atNanos, one -> one.party().equals(noted.node()) && one.cause() != noted.cause());
+        } else if (event instanceof ProcessChanged changed && changed.change() == ProcessChanged.Change.CRASHED) {
+            waits.end(atNanos, one -> one.node().equals(changed.node()));
         }
     }
 
-    private boolean isFollowed(Sent sent) {
-        Delivered cause = handled.get(sent.cause());
-        boolean toOtherClient =
-                (sent.message() instanceof Response || sent.message() instanceof Routed)
-                        && response(sent) == null;
-        return !toOtherClient
-                && (waiting.contains(sent.from())
-                        || (cause != null && cause.to().equals(sent.from())));
+    /** The trace is over. */
+    void end() {
+        explainUpTo(SimTime.NEVER);
+        waits.end(outage.toNanos(), one -> true);
     }
 
-    private void handle(Delivered delivered) {
-        handled.put(delivered.number(), delivered);
-        load.reached(delivered.to());
-        if (delivered.message() instanceof Request request && request.client().equals(client)) {
-            waiting.add(delivered.to());
-            if (delivered.from().equals(client)
-                    || !open.containsKey(
-                            new Attempt(delivered.from(), request.serial(), request.attempt()))) {
-                open.put(
-                        new Attempt(delivered.to(), request.serial(), request.attempt()),
-                        delivered);
+    private void send(Sent sent) {
+        Response response = response(sent);
+        if (sent.from().equals(client)) {
+            asked.add(sent);
+            serial = sent.message() instanceof Request request ? request.serial() : serial;
+        } else if (response != null) {
+            boolean done = response instanceof Response.Done;
+            answeredNanos.putIfAbsent(new Attempt(response.serial(), response.attempt()), sent.atNanos());
+            if (response.serial() >= serial) {
+                waits.end(sent.atNanos(), one -> one.party().equals(client) && !one.node().equals(client) && (done || one.node().equals(sent.from())));
+            }
+            if (!done) {
+                putOff.add(new Path.PutOff(Tally.once(sent.atNanos(), sent.from(), client), response));
             }
         }
+    }
+
+    /** Whether a message answers an operation that the client has given up. */
+    boolean isTooLate(Sent sent, long atNanos) {
+        return sent.to().equals(client) && response(sent) instanceof Response.Done done && givenUpNanos.getOrDefault(done.serial(), SimTime.NEVER) <= atNanos;
     }
 
     /** The answer to the client in a message, also on its way through a router; null if there is none. */
     private @Nullable Response response(Sent sent) {
         if (sent.message() instanceof Routed routed) {
-            return routed.beyond().equals(client) || sent.to().equals(client)
-                    ? routed.response()
-                    : null;
+            return routed.beyond().equals(client) || sent.to().equals(client) ? routed.response() : null;
         }
-        return sent.message() instanceof Response response && sent.to().equals(client)
-                ? response
-                : null;
+        return sent.message() instanceof Response response && sent.to().equals(client) ? response : null;
     }
 
-    private void answer(Sent sent) {
-        Response response = response(sent);
-        if (response == null || client == null) {
-            return;
+    private void explainUpTo(long nanos) {
+        while (!given.isEmpty() && given.element().atNanos() <= nanos) {
+            Reason reason = given.remove();
+            boolean own = reason.party().equals(reason.node());
+            if (reason.kind() == Reason.Kind.REFUSES) {
+                Delivered cause = handled.get(reason.cause());
+                boolean ofSender = !own && cause != null && cause.from().equals(reason.party()) && !reason.party().equals(client);
+                refusals.add((Path.Refused) Reasons.claim(reason, cause != null && ofSender ? cause.message().type() : ""));
+            } else if (own || reason.party().equals(client)) {
+                waits.begin(reason);
+            }
         }
-        if (response instanceof Response.Done) {
-            open.entrySet()
-                    .removeIf(request -> request.getKey().serial == response.serial()
-                            && request.getKey().attempt == response.attempt()
-                            && sent.atNanos() - request.getValue().atNanos() < LONG_NANOS);
-            return;
+    }
+
+    private static boolean isIn(Interval time, long nanos) {
+        return nanos >= time.fromNanos() && nanos < time.toNanos();
+    }
+
+    /** The refusals of these parties by others, the most frequent first. */
+    List<Path.Refused> refusals(Interval time, Collection<NodeId> parties) {
+        return Reasons.sum(refusals.stream().filter(one -> isIn(time, one.atNanos()) && parties.containsAll(one.to()) && !one.by().equals(one.to())).toList());
+    }
+
+    /** The nodes to which the client sent something. */
+    List<NodeId> asked(Interval time) {
+        return asked.stream().filter(one -> one.atNanos() < time.toNanos()).map(Sent::to).distinct().toList();
+    }
+
+    /** The longest time in which the client sent nothing. */
+    Interval silence(Interval time) {
+        Interval longest = new Interval(time.fromNanos(), time.fromNanos());
+        long sinceNanos = time.fromNanos();
+        for (long nanos : Stream.concat(asked.stream().map(Sent::atNanos).filter(one -> isIn(time, one)), Stream.of(time.toNanos())).toList()) {
+            longest = nanos - sinceNanos > longest.nanos() ? new Interval(sinceNanos, nanos) : longest;
+            sinceNanos = nanos;
         }
-        open.remove(new Attempt(sent.from(), response.serial(), response.attempt()));
-        if (open.keySet().stream().noneMatch(attempt -> attempt.node.equals(sent.from()))) {
-            waiting.remove(sent.from());
-        }
-        putOff.add(new Path.PutOff(Tally.once(sent.atNanos(), sent.from(), client), response));
+        return longest;
+    }
+
+    /** The requests that these nodes kept for half of this time. */
+    Optional<Path.Unanswered> kept(Interval time, Predicate<Delivered> wanted) {
+        return taken.entrySet().stream()
+                .filter(one -> 2 * time.overlapNanos(one.getValue().atNanos(), answeredNanos.getOrDefault(one.getKey(), SimTime.NEVER)) > time.nanos())
+                .map(Map.Entry::getValue)
+                .filter(wanted)
+                .map(request -> Tally.once(request.atNanos(), request.to(), client))
+                .reduce(Tally::plus)
+                .map(Path.Unanswered::new);
+    }
+
+    /** The answers with which nodes put the client off, the most frequent first. */
+    List<Path.PutOff> putOff(Interval time) {
+        return Tally.sum(
+                putOff.stream().filter(one -> isIn(time, one.atNanos())).toList(),
+                one -> gist(one.answer()),
+                (one, other) -> new Path.PutOff(one.tally().plus(other.tally()), one.answer()));
     }
 
     /** What equal answers to different requests have in common. */
@@ -210,58 +192,7 @@ final class RequestPaths {
         if (response instanceof Response.Redirect redirect) {
             return List.of(response.type(), Optional.ofNullable(redirect.leader()));
         }
-        Described why = response instanceof Response.Busy busy
-                ? busy.why()
-                : response instanceof Response.Refused refused ? refused.why() : null;
+        Described why = response instanceof Response.Busy busy ? busy.why() : response instanceof Response.Refused refused ? refused.why() : null;
         return List.of(response.type(), why == null ? "" : why.text());
-    }
-
-    /** Takes the reasons up to a moment that concern a followed message, or a party that waits. */
-    private void explainUpTo(long nanos) {
-        while (!given.isEmpty() && given.element().atNanos() <= nanos) {
-            Reason reason = given.remove();
-            Delivered cause = handled.get(reason.cause());
-            boolean own = reason.party().equals(reason.node());
-            boolean waits = reason.kind() == Reason.Kind.WAITS;
-            boolean ofClient = reason.party().equals(client);
-            boolean inShard = story.part.shard().nodes().contains(reason.node());
-            if (waits
-                    && ofClient
-                    && open.keySet().stream()
-                            .anyMatch(attempt -> attempt.node.equals(reason.node()))) {
-                awaited.put(reason.node(), reason.why());
-            } else if (ofClient
-                    || (own && inShard)
-                    || (cause != null
-                            && cause.from().equals(reason.party())
-                            && !(cause.message() instanceof Request))) {
-                reasons.add(reason, cause == null || own ? "" : cause.message().type());
-                if (waits) {
-                    waiting.add(reason.node());
-                }
-            }
-        }
-    }
-
-    /** The requests that nodes kept, and the answers with which they put the client off. */
-    Stream<Path.Repeated> requests() {
-        List<Path.Unanswered> kept = open.values().stream()
-                .map(request -> new Path.Unanswered(
-                        Tally.once(request.atNanos(), request.to(), Objects.requireNonNull(client)),
-                        awaited.getOrDefault(request.to(), "")))
-                .toList();
-        return Stream.concat(
-                Tally.sum(
-                        kept,
-                        Path.Unanswered::what,
-                        (one, other) ->
-                                new Path.Unanswered(one.tally().plus(other.tally()), one.what()))
-                        .stream(),
-                Tally.sum(
-                        putOff,
-                        one -> gist(one.answer()),
-                        (one, other) ->
-                                new Path.PutOff(one.tally().plus(other.tally()), one.answer()))
-                        .stream());
     }
 }

@@ -1,5 +1,9 @@
 package dev.anachron.run.blame;
 
+import dev.anachron.trace.Span;
+
+import dev.anachron.explain.OutageClaim;
+
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
@@ -92,7 +96,7 @@ public record Counterfactual(
      * longer than a limit, and the outage of this run ten times as long. Of elections, each has its own cause.
      */
     static Counterfactual of(Finding finding, Judged judged, Disturbed disturbed) {
-        Counterfactual plain = of(finding, judged);
+        Counterfactual plain = of(finding, judged).ofTheSameOutage(judged);
         if (plain.limit == null || disturbed.size() == 0) {
             return plain;
         }
@@ -108,6 +112,26 @@ public record Counterfactual(
         return worse
                 ? plain.asBadAs(number -> Math.abs(number - actual) < Math.abs(number - anyway))
                 : plain;
+    }
+
+    /**
+     * Another run must have this outage, not one at another time. Half of it is enough, since time-outs are random; but
+     * if a further fault struck during it, it must go on well beyond that.
+     */
+    private Counterfactual ofTheSameOutage(Judged judged) {
+        String subject = symptom.promise();
+        Waits.Wait told = limit == null || !Waits.isAbout(subject) || Waits.isLatency(subject) ? null : Waits.longest(subject, Waits.worstPart(subject, judged.dossier())).orElse(null);
+        if (told == null || told.client() == null) {
+            return this;
+        }
+        long lateNanos = told.toNanos() - told.nanos() / 4;
+        long struckNanos = judged.dossier().timeline().faults().stream()
+                .filter(strike -> strike.fromNanos() < lateNanos && judged.run().hadEffect(strike.began()))
+                .mapToLong(Span::fromNanos).reduce(told.fromNanos(), Math::max);
+        Predicate<Waits.Wait> same = wait -> 2 * told.time().overlapNanos(wait.fromNanos(), wait.toNanos()) >= told.nanos()
+                && wait.fromNanos() <= told.fromNanos() + told.nanos() / 4
+                && wait.toNanos() >= struckNanos + (told.toNanos() - struckNanos) / 2;
+        return new Counterfactual(symptom, limit, asBad, run -> Waits.waits(subject, Waits.worstPart(subject, run)).stream().anyMatch(same), proof, seed, events);
     }
 
     private Counterfactual asBadAs(DoublePredicate other) {
@@ -164,10 +188,8 @@ public record Counterfactual(
     /** What the outages of a run mostly consist of, without parties and times. */
     private static Set<Object> kinds(String subject, Dossier run) {
         return Explanation.of(subject, Verdict.invalid("", List.of()), run, Causes.UNKNOWN).stream()
-                .flatMap(claim -> claim instanceof Conclusion.Outage outage
-                                && !outage.seen().isEmpty()
-                        ? Stream.of(outage.seen().get(outage.seen().size() - 1))
-                        : Stream.empty())
+                .flatMap(claim -> claim instanceof OutageClaim.Outage outage ? outage.byLength().stream().limit(1) : Stream.empty())
+ .flatMap(longest -> longest.claims().reduce((one, later) -> later).stream())
                 .<Object>map(path ->
                         path instanceof Path.Messages messages ? messages.end() : path.getClass())
                 .collect(Collectors.toSet());

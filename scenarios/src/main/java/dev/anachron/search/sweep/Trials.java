@@ -209,7 +209,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 && judged.expectations().stream()
                         .map(Judged.Met::expectation)
                         .noneMatch(one -> one.demand() instanceof Expectation.Violated
-                                || Waits.isAbout(one.subject())
+                                || Waits.isAboutLongWaits(one.subject())
                                 || one.subject().startsWith("availability")
                                 || (one.demand().aboutNumber()
                                         && judged.measure(one.subject()) > 0));

@@ -19,11 +19,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains why clients got no answer, or had to wait for one. Each long outage of a run has a
- * story.
+ * Explains why clients got no answer, or had to wait for one. The longest outage of a run has a story.
  */
 public final class Waits {
-    private static final int STORIES_AT_MOST = 3;
+    
     private static final String TERMINATION = "termination";
     private static final List<String> ABOUT_ANSWERS =
             List.of("availability", "unavailable-for", "elections", TERMINATION);
@@ -41,13 +40,23 @@ public final class Waits {
             return toNanos - fromNanos;
         }
 
-        boolean overlaps(Wait other) {
-            return fromNanos <= other.toNanos && other.fromNanos <= toNanos;
-        }
+        public Interval time() {
+ return new Interval(fromNanos, toNanos);
+ }
     }
 
     /** Whether a measure or checker is about clients that wait for answers. */
     public static boolean isAbout(String subject) {
+        return isAboutLongWaits(subject) || (isLatency(subject) && (subject.endsWith(".p50") || subject.endsWith(".mean")));
+    }
+
+    /** Whether the story is about one slow operation. */
+    public static boolean isLatency(String subject) {
+        return subject.startsWith("latency.");
+    }
+
+    /** Whether a few long waits decide a measure or checker. */
+    public static boolean isAboutLongWaits(String subject) {
         return ABOUT_ANSWERS.contains(subject) || LONGEST_WAITS.matcher(subject).matches();
     }
 
@@ -65,13 +74,13 @@ public final class Waits {
         return !run.trace().events().isEmpty() && isLong(subject, run);
     }
 
-    /** Outages and elections always count, and a slow answer from half a second on. */
+    /** Outages and elections always count, and a slow answer from half a second on or during a fault. */
     private static boolean isLong(String subject, Dossier run) {
         Dossier part = worstPart(subject, run);
         boolean always =
-                subject.equals("elections") || (!subject.startsWith("latency.") && hasOutage(part));
+                subject.equals("elections") || (!isLatency(subject) && hasOutage(part));
         return waits(subject, part).stream()
-                .anyMatch(wait -> always || wait.nanos() >= LateAnswers.LONG_NANOS);
+                .anyMatch(wait -> always || wait.nanos() >= LateAnswers.LONG_NANOS || (isLatency(subject) && part.timeline().faults().stream().anyMatch(strike -> strike.overlapNanos(wait.fromNanos, wait.toNanos) > 0)));
     }
 
     private static boolean hasOutage(Dossier part) {
@@ -117,31 +126,19 @@ public final class Waits {
                         Comparator.comparingLong(part -> longestNanos(waits(subject, part))));
     }
 
-    /**
-     * The longest outages. Of outages at the same time, only that of the client that waited longest
-     * counts.
-     */
-    public static List<Wait> longest(String subject, Dossier part) {
-        List<Wait> waits = waits(subject, part);
-        List<Wait> kept = new ArrayList<>();
-        waits.stream().sorted(Comparator.comparingLong(Wait::nanos).reversed()).forEach(wait -> {
-            boolean isLong = kept.isEmpty() || 2 * wait.nanos() >= kept.get(0).nanos();
-            if (isLong
-                    && kept.size() < STORIES_AT_MOST
-                    && kept.stream().noneMatch(wait::overlaps)) {
-                kept.add(wait);
-            }
-        });
-        kept.sort(Comparator.comparingLong(Wait::fromNanos));
-        return kept;
+
+    /** The wait that the story tells. */
+    public static Optional<Wait> longest(String subject, Dossier part) {
+        return waits(subject, part).stream().max(Comparator.comparingLong(Wait::nanos));
     }
 
-    private static List<Wait> waits(String subject, Dossier part) {
+    /** The waits of all clients in one shard. */
+    public static List<Wait> waits(String subject, Dossier part) {
         if (subject.equals("elections")) {
             return reigns(part);
         }
         List<Wait> waits = new ArrayList<>();
-        if (!subject.startsWith("latency.")) {
+        if (!isLatency(subject)) {
             Outages.of(part).byClient().forEach((client, outages) -> {
                 for (Interval outage : betweenAnswers(outages, client, part)) {
                     waits.add(new Wait(
@@ -199,13 +196,14 @@ public final class Waits {
                 .orElse(outage.fromNanos());
     }
 
-    /** The answer that took longest. */
-    private static Optional<Wait> slowest(String subject, Dossier part) {
-        return part.history().operations().stream()
+    /** The answer that took longest, or the one at the percentile that is measured. */
+ private static Optional<Wait> slowest(String subject, Dossier part) {
+ List<Operation> answered = part.history().operations().stream()
                 .filter(Operation::ok)
                 .filter(o -> !subject.startsWith("latency.write") || !o.isRead())
                 .filter(o -> !subject.startsWith("latency.read") || o.isRead())
-                .max(Comparator.comparingLong(Operation::latencyNanos))
+                .sorted(Comparator.comparingLong(Operation::latencyNanos)).toList();
+ return answered.stream().skip(Math.max(0, (long) Math.ceil(quantile(subject) * answered.size()) - 1)).findFirst()
                 .map(o -> new Wait(o.client(), o.invokedNanos(), o.returnedNanos()));
     }
 
@@ -219,5 +217,14 @@ public final class Waits {
                         null,
                         elected.get(0).atNanos(),
                         elected.get(elected.size() - 1).atNanos()));
+    }
+
+    /** A mean is high because of the slower operations. */
+    private static double quantile(String subject) {
+        int percentile = subject.lastIndexOf(".p");
+        if (percentile < 0) {
+            return subject.endsWith(".mean") ? 0.9 : 1;
+        }
+        return Double.parseDouble("0." + subject.substring(percentile + 2).replace(".", ""));
     }
 }
