@@ -1,5 +1,8 @@
 package dev.anachron.audit;
 
+import java.util.ArrayList;
+import java.util.Collections;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.Roles;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares claims about stretches of time with the messages and roles in the trace. It reads no event's cause or disturbance. */
 final class PathAuditor {
-    private static final long PROMPT_NANOS = 100 * SimTime.MILLI;
+    private static final long PROMPT_NANOS = SimTime.MILLI;
 
     private final Trace trace;
 
@@ -38,7 +41,9 @@ final class PathAuditor {
     }
 
     boolean isTrue(Path claim) {
-        if (claim instanceof Path.Messages some) {
+ if (claim.atNanos() > claim.untilNanos() || claim.atNanos() < 0 || claim.untilNanos() > trace.endNanos()) {
+ return false;
+ } else if (claim instanceof Path.Messages some) {
             Map<Long, TraceEvent> ends = new TreeMap<>();
             trace.of(Delivered.class).forEach(one -> ends.putIfAbsent(one.id(), one));
             trace.of(Dropped.class).forEach(one -> ends.put(one.id(), one));
@@ -48,16 +53,17 @@ final class PathAuditor {
                             && some.types().contains(one.message().type()))
                     .filter(one -> ended(one, ends.get(one.id()), some))
                     .toList();
-            return sent.size() >= some.count()
+            return sent.size() >= some.count() && fits(some, sent, ends)
                     && sent.stream().map(Sent::from).toList().containsAll(some.by())
                     && sent.stream().map(Sent::to).toList().containsAll(some.to());
         } else if (claim instanceof Path.Refused refused) {
             return reasons(claim, Reason.Kind.REFUSES)
-                                    .filter(one -> refused.by().contains(one.node())
+                                    .filter(one -> (!refused.always() || one.why().equals(refused.why())) && refused.by().contains(one.node())
                                             && refused.to().contains(one.party()))
                                     .count()
                             >= refused.count()
-                    && allSaid(refused.by(), Reason.Kind.REFUSES, refused.why(), claim);
+                    && (refused.type().isEmpty() || within(Delivered.class, claim).anyMatch(one -> refused.by().contains(one.to()) && one.message().type().equals(refused.type())))
+ && allSaid(refused.by(), Reason.Kind.REFUSES, refused.why(), claim);
         } else if (claim instanceof Path.Waited waited) {
             return allSaid(waited.by(), Reason.Kind.WAITS, waited.what(), claim);
         } else if (claim instanceof Path.PutOff answers) {
@@ -73,19 +79,9 @@ final class PathAuditor {
             return areUnanswered(requests);
         } else if (claim instanceof Path.Leaderless) {
             return isLeaderless(claim);
-        } else if (claim instanceof Path.Stood stood) {
-            List<NodeId> voters = stood.voters();
-            return candidacies(claim)
-                                    .filter(one -> one.node().equals(stood.node()))
-                                    .count()
-                            == stood.count()
-                    && (voters == null
-                            || voters.stream()
-                                    .allMatch(voter -> trace.of(Noted.class)
-                                            .anyMatch(one -> one.node().equals(voter)
-                                                    && one.fact() instanceof Fact.Voted vote
-                                                    && vote.candidate().equals(stood.node()))));
-        } else if (claim instanceof Path.Silent silent) {
+        } else if (claim instanceof Path.Stopped stopped) {
+ return wereStopped(stopped);
+ } else if (claim instanceof Path.Silent silent) {
             return within(Sent.class, claim)
                             .noneMatch(one -> one.from().equals(silent.client())
                                     && one.atNanos() > claim.atNanos()
@@ -96,26 +92,18 @@ final class PathAuditor {
                                     ProcessChanged.Change.PAUSED,
                                     claim.atNanos(),
                                     claim.untilNanos()));
-        } else if (claim instanceof Path.NeverStood none) {
-            return candidacies(claim).noneMatch(one -> none.nodes().contains(one.node()));
+        } else if (claim instanceof Path.NeverStood) {
+ return candidacies(claim).allMatch(one -> one.atNanos() == claim.untilNanos());
         } else if (claim instanceof Path.Queue queue) {
-            return within(Delivered.class, claim)
-                    .anyMatch(one -> one.to().equals(queue.node())
-                            && one.atNanos() - one.arrivedNanos() == queue.longestNanos());
-        } else if (claim instanceof Path.SlowWork work) {
-            return !Ledger.after(trace, work.untilNanos() - 1).of(work.node()).paused
-                    && Stream.of(work.atNanos(), work.untilNanos())
-                            .allMatch(nanos -> trace.events().stream()
-                                    .anyMatch(one -> one.atNanos() == nanos
-                                            && one.place().equals(work.node().name())));
-        }
-        Path.More more = (Path.More) claim;
-        return within(Sent.class, claim)
-                        .filter(one -> one.atNanos() < more.untilNanos()
-                                && one.to().equals(more.node())
-                                && one.message().type().equals(more.type()))
-                        .count()
-                == more.count();
+            return hadQueue(queue);
+ } else if (claim instanceof Path.SlowWork work) {
+ return !Ledger.after(trace, work.untilNanos() - 1).of(work.node()).paused
+   && within(TraceEvent.Input.class, claim).anyMatch(one -> one.atNanos() == work.atNanos() && one.process().equals(work.node()))
+   && within(TraceEvent.class, claim).filter(one -> one.atNanos() == work.untilNanos() && one.place().equals(work.node().name()) && (one instanceof Sent || one instanceof TraceEvent.Saved)).limit(1).anyMatch(one -> one instanceof TraceEvent.Saved == work.wrote());
+ } else if (claim instanceof Path.More more) {
+ return sent(more, more.atNanos(), more.untilNanos()) == more.count() && sent(more, 2 * more.atNanos() - more.untilNanos(), more.atNanos()) == more.before();
+ }
+ throw new AssertionError("no check for " + claim.getClass());
     }
 
     private <T extends TraceEvent> Stream<T> within(Class<T> kind, Path claim) {
@@ -211,14 +199,7 @@ final class PathAuditor {
                                 .noneMatch(answer -> answer.serial() == request.serial()
                                         && answer.attempt() == request.attempt()))
                 .count();
-        return open >= claim.count()
-                && (claim.what().isEmpty()
-                        || trace.reasons().stream()
-                                .filter(one -> one.party().equals(claim.to().get(0))
-                                        && one.why().equals(claim.what()))
-                                .map(Reason::node)
-                                .toList()
-                                .containsAll(claim.by()));
+        return open >= claim.count();
     }
 
     private Stream<Noted> candidacies(Path claim) {
@@ -235,5 +216,50 @@ final class PathAuditor {
                         .noneMatch(one -> Roles.leads(one.fact())
                                 && one.atNanos() > claim.atNanos()
                                 && one.atNanos() < claim.untilNanos());
+    }
+
+    /** The purpose, the fault and the time on the way. */
+    private boolean fits(Path.Messages some, List<Sent> sent, Map<Long, TraceEvent> ends) {
+        FaultChanged fault = some.fault();
+        List<Long> took = sent.stream().flatMap(one -> ends.get(one.id()) instanceof Delivered end ? Stream.of(end.arrivedNanos() - one.atNanos(), end.atNanos() - one.atNanos()) : Stream.empty()).toList();
+        return (fault == null || (fault.began() && trace.of(FaultChanged.class).anyMatch(fault::equals)))
+                && (some.totalNanos() == 0 || (took.stream().anyMatch(nanos -> nanos <= some.tookNanos()) && took.stream().anyMatch(nanos -> nanos >= some.tookNanos())))
+                && sent.stream().anyMatch(one -> switch (some.purpose()) {
+                    case REQUEST -> one.message() instanceof Request;
+                    case ANSWER -> response(one.message()).isPresent();
+                    case OTHER -> response(one.message()).isEmpty();
+                });
+    }
+
+    private long sent(Path.More more, long fromNanos, long toNanos) {
+        return trace.of(Sent.class).filter(one -> one.atNanos() >= fromNanos && one.atNanos() < toNanos && one.to().equals(more.node()) && one.message().type().equals(more.type())).count();
+    }
+
+    private boolean hadQueue(Path.Queue queue) {
+        Map<NodeId, Request> latest = new TreeMap<>();
+        List<Boolean> outdated = new ArrayList<>();
+        boolean waited = false;
+        for (TraceEvent event : trace.events()) {
+            if (event instanceof Sent sent && sent.message() instanceof Request request && request.client().equals(sent.from())) {
+                latest.put(sent.from(), request);
+            } else if (event instanceof Delivered one && one.to().equals(queue.node()) && one.atNanos() >= queue.atNanos() && one.atNanos() <= queue.untilNanos()) {
+                waited |= one.atNanos() - one.arrivedNanos() == queue.longestNanos();
+                if (one.message() instanceof Request request) {
+                    Request last = latest.getOrDefault(request.client(), request);
+                    outdated.add(last.serial() > request.serial() || (last.serial() == request.serial() && last.attempt() > request.attempt()));
+                }
+            }
+        }
+        return waited && outdated.size() == queue.taken() && Collections.frequency(outdated, true) == queue.outdated();
+    }
+
+    private boolean wereStopped(Path.Stopped claim) {
+        Ledger then = Ledger.after(trace, claim.atNanos());
+        List<NodeId> all = Stream.concat(claim.down().stream(), claim.paused().stream()).toList();
+        return claim.down().stream().noneMatch(node -> then.of(node).up)
+                && claim.paused().stream().allMatch(node -> then.of(node).paused)
+                && within(ProcessChanged.class, claim).noneMatch(one -> all.contains(one.node()) && one.change() != ProcessChanged.Change.REFUSED && one.atNanos() > claim.atNanos() && one.atNanos() < claim.untilNanos())
+                && claim.total() == trace.shards().all().stream().mapToInt(shard -> shard.nodes().size()).sum()
+                && (!claim.noMajority() || 2 * all.size() >= claim.total());
     }
 }

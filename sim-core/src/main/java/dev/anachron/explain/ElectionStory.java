@@ -1,5 +1,11 @@
 package dev.anachron.explain;
 
+import dev.anachron.spi.RoleKind;
+
+import java.util.Optional;
+
+import dev.anachron.trace.Clocks;
+
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 import java.util.Comparator;
@@ -44,8 +50,7 @@ final class ElectionStory {
 
         @Nullable TimerFired fired;
 
-        /** By name, the leader's timers that ran past that moment. */
-        final Map<String, Interval> pending = new TreeMap<>();
+        
 
         Doubt(RoleSpan led, Noted noted) {
             this.led = led;
@@ -70,8 +75,10 @@ final class ElectionStory {
     private final Interval time;
     private final Load load;
 
-    /** The names of the timers on which leaders send to other nodes. */
-    private final Set<String> heartbeats = new TreeSet<>();
+    private final Clocks clocks = new Clocks();
+
+ /** The shortest timer, by their own clocks, on which leaders sent to other nodes; 0 if none fired. */
+ private long heartbeatNanos;
 
     ElectionStory(StoryBuilder story, Interval time) {
         this.story = story;
@@ -111,7 +118,7 @@ final class ElectionStory {
             epoch = role.epoch();
         }
         long later = epoch;
-        List<RoleSpan> bids = story.timeline().rolesAsNoted().stream().filter(one -> (one.role().stands() || one.leads()) && one.fromNanos() > led.fromNanos() && one.fromNanos() <= next.fromNanos()).toList();
+        List<RoleSpan> bids = story.timeline().rolesAsNoted().stream().filter(one -> (one.role().stands() || one.leads() || one.role().kind() == RoleKind.LEADER) && one.fromNanos() > led.fromNanos() && one.fromNanos() <= next.fromNanos()).toList();
         RoleSpan first = bids.stream().filter(one -> one.epoch() == later).findFirst().orElse(next);
         for (int i = bids.indexOf(first) - 1; i >= 0; i--) {
             first = first.began().equals(bids.get(i).ended()) ? bids.get(i) : first;
@@ -125,6 +132,7 @@ final class ElectionStory {
         for (TraceEvent event : story.trace().events()) {
             timeouts.take(event);
             load.take(event);
+ clocks.take(event);
             doubts.forEach(doubt -> take(event, doubt, timeouts));
         }
         List<Traffic> traffic = doubts.stream().map(doubt -> new Traffic(story, doubt.silence())).toList();
@@ -141,9 +149,10 @@ final class ElectionStory {
         } else if (event.atNanos() == doubt.noted.atNanos() && event.equals(doubt.noted)) {
             doubt.fired = timeouts.behind(event).orElse(null);
         } else if (event instanceof Sent sent && sent.from().equals(leader) && sent.to().equals(doubt.noted.node()) && sent.atNanos() > doubt.led.fromNanos() && doubt.led.contains(sent.atNanos())) {
-            timeouts.behind(sent).map(Timeouts::name).ifPresent(heartbeats::add);
-        } else if (event instanceof TimerFired fired && fired.node().equals(leader) && fired.dueNanos() > doubt.atNanos() && timeouts.setNanos(fired) <= doubt.heardNanos) {
-            doubt.pending.putIfAbsent(Timeouts.name(fired), new Interval(timeouts.setNanos(fired), fired.dueNanos()));
+            timeouts.behind(sent).filter(timeouts::ticks).ifPresent(fired -> {
+ long nanos = clocks.shown(leader, false, fired.dueNanos()) - clocks.shown(leader, false, timeouts.setNanos(fired));
+ heartbeatNanos = heartbeatNanos == 0 ? nanos : Math.min(heartbeatNanos, nanos);
+ });
         }
     }
 
@@ -163,9 +172,18 @@ final class ElectionStory {
         }
         if (obstacles.isEmpty()) {
             found.drift(List.of(leader, node)).ifPresent(obstacles::add);
-            doubt.pending.entrySet().stream().filter(timer -> unheard && heartbeats.contains(timer.getKey())).map(Map.Entry::getValue).min(Comparator.comparingLong(Interval::toNanos))
-                    .ifPresent(timer -> obstacles.add(new OutageClaim.LateHeartbeat(timer.fromNanos(), timer.toNanos(), leader)));
-        }
+            }
+ if (unheard && obstacles.stream().allMatch(one -> one instanceof OutageClaim.TimerDrift || one instanceof Path.Messages)) {
+ rareHeartbeats(doubt).ifPresent(obstacles::add);
+ }
         return new LeaderLost(doubt.atNanos(), leader, node, unheard ? traffic.time.nanos() : 0, List.copyOf(obstacles));
+    }
+
+    /** Heartbeats are rare if a time-out does not outlast two of them. */
+    private Optional<Claim> rareHeartbeats(Doubt doubt) {
+        NodeId leader = doubt.led.node();
+        long pacePpb = SimTime.SECOND + clocks.changes().getOrDefault(leader, List.of()).stream().filter(one -> one.atNanos() <= doubt.atNanos()).mapToLong(one -> one.monotonic().driftPpb()).reduce(0, (one, later) -> later);
+        long everyNanos = pacePpb == 0 ? 0 : Math.round((double) heartbeatNanos * SimTime.SECOND / pacePpb);
+        return 2 * everyNanos > doubt.silence().nanos() ? Optional.of(new OutageClaim.RareHeartbeats(doubt.atNanos(), leader, everyNanos)) : Optional.empty();
     }
 }

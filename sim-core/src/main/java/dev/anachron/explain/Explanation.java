@@ -84,7 +84,7 @@ public final class Explanation {
             NeededFaults.cause(claims.stream().mapToLong(Claim::atNanos).max().orElseThrow(), run, causes)
                     .ifPresent(claims::add);
             boolean isTold = claims.stream()
-                    .anyMatch(claim -> claim instanceof Conclusion.Outage
+                    .anyMatch(claim -> claim instanceof OutageClaim.Outage
                             || claim instanceof Conclusion.Returned);
             LargestBreach.of(verdict, run)
                     .filter(remark -> !isTold && !LargestBreach.isAboutNeedlessFault(remark, claims, causes))

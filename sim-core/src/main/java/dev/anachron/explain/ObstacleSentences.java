@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Shares;
+
 import dev.anachron.base.ClockLine;
 import java.util.List;
 import dev.anachron.base.NodeId;
@@ -23,9 +25,7 @@ record ObstacleSentences(Notation say) {
     }
 
     String clause(Claim claim) {
-        if (claim instanceof OutageClaim.Stopped stopped) {
-            return stopped(stopped);
-        } else if (claim instanceof OutageClaim.Mute mute) {
+        if (claim instanceof OutageClaim.Mute mute) {
             boolean one = mute.nodes().size() == 1;
             return say.names(mute.nodes()) + (mute.disk() ? " fell silent with " + (one ? "a faulty disk" : "faulty disks") : (one ? ", a traitor," : ", as traitors,") + " sent nothing");
         } else if (claim instanceof OutageClaim.Sides sides) {
@@ -37,20 +37,12 @@ record ObstacleSentences(Notation say) {
             return timeouts(timeouts);
         } else if (claim instanceof OutageClaim.HeartbeatsWentOn beats) {
             return "the heartbeats of " + say.name(beats.leader()) + " went on, so " + say.names(beats.followers()) + " did not stand for election";
-        } else if (claim instanceof OutageClaim.LateHeartbeat late) {
-            return "the next heartbeat of " + say.name(late.leader()) + " was due only after " + SimTime.length(late.untilNanos() - late.atNanos());
+        } else if (claim instanceof OutageClaim.RareHeartbeats late) {
+            return "the heartbeats of " + say.name(late.leader()) + " were due only every " + SimTime.length(late.everyNanos());
         }
         return new PathSentences(say).clause((Path) claim);
     }
 
-    private String stopped(OutageClaim.Stopped stopped) {
-        List<NodeId> all = Tally.union(stopped.down(), stopped.paused());
-        String state = Notation.were(all.size()) + (stopped.paused().isEmpty() ? " down" : stopped.down().isEmpty() ? " paused" : " down or paused");
-        if (all.size() == stopped.total()) {
-            return (all.size() == 1 ? "the only node" : "all nodes") + " (" + say.names(all) + ")" + state;
-        }
-        return stopped.noMajority() ? all.size() + " of the " + stopped.total() + " nodes (" + say.names(all) + ")" + state + ", which left no majority" : say.names(all) + state;
-    }
 
     private String timeouts(OutageClaim.TimedOut timeouts) {
         String shortest = SimTime.length(timeouts.shortestNanos());

@@ -48,12 +48,12 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
     }
 
     /** Those of these nodes that did not run. */
-    Optional<OutageClaim.Stopped> stopped(List<NodeId> nodes) {
+    Optional<Path.Stopped> stopped(List<NodeId> nodes) {
         List<Span<ProcessChanged>> stops = story.timeline().stops().stream()
                 .filter(stop -> nodes.contains(stop.began().node()) && fillsMost(stop) && isNeeded(stop, story)).toList();
         int total = story.part.shard().nodes().size();
         boolean votes = !story.trace().shards().divided() && story.timeline().roles().stream().anyMatch(one -> one.role().stands());
-        return stops.isEmpty() ? Optional.empty() : Optional.of(new OutageClaim.Stopped(
+        return stops.isEmpty() ? Optional.empty() : Optional.of(new Path.Stopped(
                 stops.stream().mapToLong(Span::fromNanos).reduce(fromNanos(), Math::max),
                 stops.stream().mapToLong(Span::toNanos).reduce(toNanos(), Math::min),
                 nodes(stops, ProcessChanged.Change.CRASHED),
@@ -137,7 +137,7 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
     }
 
     private boolean matters(Path.Messages some) {
-        boolean isShort = some.end() == Path.End.LATE && some.tookNanos() > 0 && some.tookNanos() < Math.min(SHORT_NANOS, traffic.time.nanos() / 5);
+        boolean isShort = some.end() == Path.End.LATE && some.tookNanos() > 0 && some.tookNanos() < Math.min(SHORT_NANOS, traffic.time.nanos() / 8);
         return some.fault() == null
                 ? some.end() != Path.End.UNDER_WAY && !isShort
                 : traffic.messages.isNeeded(some) && (story.causes.known() || !isShort);

@@ -44,13 +44,6 @@ public sealed interface OutageClaim extends Claim {
         }
     }
 
-    /**
-     * Nodes did not run in all this time.
-     *
-     * @param total the number of all nodes
-     * @param noMajority whether the nodes elect leaders, and at most half of them ran
-     */
-    record Stopped(long atNanos, long untilNanos, List<NodeId> down, List<NodeId> paused, int total, boolean noMajority) implements OutageClaim {}
 
     /**
      * Nodes that ran sent nothing.
@@ -81,8 +74,8 @@ public sealed interface OutageClaim extends Claim {
     /** The messages that a leader's timer sends kept reaching these nodes, and none of them stood for election. */
     record HeartbeatsWentOn(long atNanos, long untilNanos, NodeId leader, List<NodeId> followers) implements OutageClaim {}
 
-    /** The timer for the next heartbeat of a leader ran from the first moment to the last. */
-    record LateHeartbeat(long atNanos, long untilNanos, NodeId leader) implements OutageClaim {}
+    /** At the speed that its clock had then, the heartbeats of a leader were this far apart in true time. */
+ record RareHeartbeats(long atNanos, NodeId leader, long everyNanos) implements OutageClaim {}
 
     /**
      * The beginning of the end of a leader: another node stood for election, or the leader itself gave up.

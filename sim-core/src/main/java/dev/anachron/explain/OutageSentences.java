@@ -25,8 +25,8 @@ record OutageSentences(Notation say) {
         } else if (claim instanceof OutageClaim.LeaderLost lost) {
             return doubt(lost) + (lost.obstacles().isEmpty() ? "" : ": " + new ObstacleSentences(say).all(lost.obstacles(), ALL)) + ".";
         }
-        boolean once = claim instanceof OutageClaim.TimedOut timeouts && timeouts.count() == 1;
-        return (once ? "At last " : "Meanwhile ") + new ObstacleSentences(say).clause(claim) + ".";
+        
+        return "Meanwhile " + new ObstacleSentences(say).clause(claim) + ".";
     }
 
     String outcome(OutageClaim.Outage outage) {

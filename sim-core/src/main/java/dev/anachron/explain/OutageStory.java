@@ -120,7 +120,7 @@ final class OutageStory {
     private static Object gist(Claim claim) {
         if (claim instanceof Path.Waited waited) {
             return waited.to().equals(waited.by()) ? waited.what() : List.of(waited.by(), waited.what());
-        } else if (claim instanceof OutageClaim.Stopped stopped) {
+        } else if (claim instanceof Path.Stopped stopped) {
             return List.of(stopped.down(), stopped.paused());
         } else if (claim instanceof OutageClaim.Sides sides) {
             return sides.far();

@@ -171,4 +171,12 @@ public sealed interface Path extends Claim {
     /** A node was sent many more messages of one type than in the same time before. */
     record More(long atNanos, long untilNanos, NodeId node, String type, long count, long before)
             implements Path {}
+
+    /**
+     * Nodes did not run in all this time.
+     *
+     * @param total the number of all nodes
+     * @param noMajority whether the nodes elect leaders, and at most half of them ran
+     */
+    record Stopped(long atNanos, long untilNanos, List<NodeId> down, List<NodeId> paused, int total, boolean noMajority) implements Path {}
 }

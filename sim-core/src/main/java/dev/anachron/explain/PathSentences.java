@@ -88,8 +88,10 @@ record PathSentences(Notation say) {
  return "no node stood for election";
         } else if (path instanceof Path.Silent silent) {
             return say.name(silent.client()) + (silent.paused() ? " was paused, and" : "")
-                    + " sent nothing for " + SimTime.length(silent.untilNanos() - silent.atNanos());
-        } else if (path instanceof Path.SlowWork work) {
+                    + " sent no further request for " + SimTime.length(silent.untilNanos() - silent.atNanos());
+        } else if (path instanceof Path.Stopped stopped) {
+ return stopped(stopped);
+ } else if (path instanceof Path.SlowWork work) {
             return work(List.of(work));
         } else if (path instanceof Path.More more) {
             return say.name(more.node()) + " got many more " + more.type()
@@ -176,5 +178,14 @@ record PathSentences(Notation say) {
         List<NodeId> nodes = alike.stream().map(Path.SlowWork::node).sorted().toList();
         boolean equal = alike.stream().allMatch(one -> Math.abs(one.nanos() - first.nanos()) < SimTime.MILLI);
         return say.names(nodes) + " " + each(nodes) + "needed " + (equal ? "" : "about ") + SimTime.length(first.nanos()) + (first.wrote() ? " for one write to its disk" : " for one piece of work");
+    }
+
+    private String stopped(Path.Stopped stopped) {
+        List<NodeId> all = Tally.union(stopped.down(), stopped.paused());
+        String state = Notation.were(all.size()) + (stopped.paused().isEmpty() ? " down" : stopped.down().isEmpty() ? " paused" : " down or paused");
+        if (all.size() == stopped.total()) {
+            return (all.size() == 1 ? "the only node" : "all nodes") + " (" + say.names(all) + ")" + state;
+        }
+        return 2 * all.size() >= stopped.total() ? all.size() + " of the " + stopped.total() + " nodes (" + say.names(all) + ")" + state + (stopped.noMajority() ? ", which left no majority" : "") : say.names(all) + state;
     }
 }

@@ -114,7 +114,7 @@ final class StretchStory {
     }
 
     private boolean lacksMajority() {
-        return obstacles.stream().anyMatch(one -> (one instanceof OutageClaim.Stopped stopped && stopped.noMajority()) || (one instanceof OutageClaim.Sides sides && 2 * sides.reached() <= sides.total()));
+        return obstacles.stream().anyMatch(one -> (one instanceof Path.Stopped stopped && stopped.noMajority()) || (one instanceof OutageClaim.Sides sides && 2 * sides.reached() <= sides.total()));
     }
 
     /** Time-outs are a cause if they are too short for what is slow, if one of them took most of the time, or if nothing else is. */

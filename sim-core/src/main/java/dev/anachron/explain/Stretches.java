@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.Reason;
+
 import java.util.ArrayList;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.base.Interval;
@@ -69,7 +71,7 @@ record Stretches(StoryBuilder story, NodeId client, Interval outage) {
                 .filter(reason -> reason.kind() == Reason.Kind.WAITS).toList();
         Stream.concat(
                         changes(waits.stream().filter(one -> one.party().equals(one.node()))),
-                        changes(waits.stream().filter(one -> one.party().equals(client))).skip(1).filter(nanos -> nanos < returnedNanos))
+                        changes(waits.stream().filter(one -> one.party().equals(client))).filter(nanos -> nanos < returnedNanos))
                 .forEach(nanos -> {
                     if (Stream.concat(cuts.stream(), Stream.of(outage.fromNanos())).noneMatch(cut -> cut <= nanos && nanos - cut < outage.nanos() / 5)) {
                         cuts.add(nanos);

@@ -77,7 +77,7 @@ final class Timeouts {
     }
 
     /** Timers with the same name have the same purpose. */
-    static String name(TimerFired fired) {
+    private static String name(TimerFired fired) {
         String text = fired.timer().text() + " ";
         return text.substring(0, text.indexOf(' '));
     }
@@ -133,11 +133,14 @@ final class Timeouts {
         return handler != null && handler.input instanceof TimerFired fired ? Optional.of(fired) : Optional.empty();
     }
 
-    /** The period of a timer that sets itself again is no limit. */
-    private void add(TimerFired fired) {
-        Handler setter = handlers.get(fired.cause());
-        boolean ticks = setter != null && !setter.changedRole && setter.input instanceof TimerFired earlier && name(earlier).equals(name(fired));
-        if (!ticks && setNanos(fired) < fired.dueNanos() && fired.atNanos() >= time.fromNanos() && fired.atNanos() <= time.toNanos()) {
+    /** Whether a timer had set itself again, so that its length is a period and no limit. */
+ boolean ticks(TimerFired fired) {
+ Handler setter = handlers.get(fired.cause());
+ return setter != null && !setter.changedRole && setter.input instanceof TimerFired earlier && name(earlier).equals(name(fired));
+ }
+
+ private void add(TimerFired fired) {
+ if (!ticks(fired) && setNanos(fired) < fired.dueNanos() && fired.atNanos() >= time.fromNanos() && fired.atNanos() <= time.toNanos()) {
             byParty.computeIfAbsent(fired.node(), unused -> new ArrayList<>()).add(new Timeout(fired, setNanos(fired)));
         }
     }

@@ -40,10 +40,10 @@ final class Traffic {
     private final Map<Integer, TimerFired> timers = CausalGraph.recent();
     private final Map<Long, Sent> byTimers = CausalGraph.recent();
 
-    /** A message that takes a fifth of this time is late. */
+    /** A message that takes an eighth of this time is late. */
     Traffic(StoryBuilder story, Interval time) {
         this.time = time;
-        this.messages = new MessageEnds(story, time.toNanos(), Math.max(SimTime.MILLI, time.nanos() / 5));
+        this.messages = new MessageEnds(story, time.toNanos(), Math.max(SimTime.MILLI, time.nanos() / 8));
     }
 
     /** Takes the next event of the trace; returns the send of a message that its receiver handles in this time. */

@@ -1,5 +1,11 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.Span;
+
+import dev.anachron.base.Interval;
+
+import dev.anachron.base.NodeId;
+
 import dev.anachron.trace.Reason;
 
 import dev.anachron.check.Dossier;
@@ -14,7 +20,7 @@ import dev.anachron.check.measure.Waits;
 public final class WaitStories {
     private WaitStories() {}
 
-    /** Without the ways that break the limit by another outage: one that was over before, or that begins late in the told one. */
+    /** Without the ways that break the limit by another outage: one that was over before, that begins late in the told one, or whose fault had no effect here. */
     static Causes ofToldWaits(String subject, Dossier run, Causes all) {
         if (all.ways().size() < 2) {
             return all;
@@ -26,32 +32,35 @@ public final class WaitStories {
                 .flatMap(wait ->
                         story.ways(wait.fromNanos(), wait.fromNanos() + wait.nanos() / 2).stream())
                 .toList();
-        List<Causes.Way> ways = all.ways().stream().filter(told::contains).toList();
+        List<Integer> effective = run.timeline().faults().stream().map(Span::began).filter(all.effective()).map(all.planned()::applyAsInt).toList();
+ List<Causes.Way> ways = all.ways().stream().filter(told::contains).filter(way -> effective.containsAll(way.faults())).toList();
         return ways.isEmpty() || ways.equals(all.ways())
                 ? all
                 : new Causes(ways, false, all.effective(), all.planned());
     }
 
-    /** Several outages may have a fault in common, which is told once. */
+    /** Only the longest wait is told, so that the cause at the end is its own. */
     static List<Claim> ofWaits(String subject, Dossier run, Causes causes) {
         Dossier part = Waits.worstPart(subject, run);
         return part.trace().events().isEmpty()
                 ? List.of()
                 : Waits.longest(subject, part).stream()
                         .flatMap(wait ->
-                                OutageStory.of(wait, new StoryBuilder(part, causes)).stream())
-                        .distinct()
+                                tell(wait, new StoryBuilder(part, causes)).stream())
                         .toList();
     }
 
-    /** Why an operation was answered no sooner, or not at all: the conclusion of its outage, or else what its node waited for. */
+    private static List<Claim> tell(Waits.Wait wait, StoryBuilder story) {
+ NodeId client = wait.client();
+ return client == null ? new ElectionStory(story, wait.time()).tell() : new OutageStory(story, client, wait.time()).tell();
+ }
+
+ /** Why an operation was answered no sooner, or not at all: the conclusion of its outage, or else what its node waited for. */
     public static List<Path> ofWait(Operation operation, Dossier run) {
         long untilNanos = Math.min(operation.returnedNanos(), run.trace().endNanos());
         Dossier part = run.part(Verdict.invalid(
                 "", List.of(new Evidence(operation.id(), operation.invokedNanos(), ""))));
-        List<Claim> story = OutageStory.of(
-                new Waits.Wait(operation.client(), operation.invokedNanos(), untilNanos),
-                new StoryBuilder(part, Causes.UNKNOWN));
+        OutageClaim.Outage outage = new OutageStory(new StoryBuilder(part, Causes.UNKNOWN), operation.client(), new Interval(operation.invokedNanos(), untilNanos)).conclusion();
         Stream<Path> awaited = Reasons.between(part.trace(), operation.invokedNanos(), untilNanos)
                 .stream()
                 .filter(reason -> reason.kind() == Reason.Kind.WAITS
@@ -60,7 +69,7 @@ public final class WaitStories {
                 .reduce((one, later) -> later)
                 .stream()
                 .map(reason -> Reasons.claim(reason, ""));
-        List<Path> seen = ((Conclusion.Outage) story.get(story.size() - 1)).seen();
+        List<Path> seen = outage.byLength().stream().limit(1).flatMap(OutageClaim.Stretch::claims).filter(Path.class::isInstance).map(Path.class::cast).toList();
         return Stream.concat(
                         seen.stream()
                                 .filter(path -> !operation.ok()

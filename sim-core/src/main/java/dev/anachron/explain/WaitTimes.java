@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.Reason;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import dev.anachron.base.Interval;

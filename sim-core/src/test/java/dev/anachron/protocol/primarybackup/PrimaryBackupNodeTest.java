@@ -495,7 +495,7 @@ class PrimaryBackupNodeTest {
     // A primary that has lost entries
 
     @Test
-    void aLateHeartbeatIsNoSignOfALoss() {
+    void aRareHeartbeatsIsNoSignOfALoss() {
         NodeBench n1 = backup(2);
         n1.hears("n2", replicate(2, "1@2", List.of(change("2@2", 7)), 2));
         n1.restart();

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.fault.Fault;
+
 import dev.anachron.base.Digits;
 import dev.anachron.base.Interval;
 import dev.anachron.picture.layout.Canvas;
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole run with a line for each party: when clients got answers, who led, and what was broken.
+ * The whole run with a line for each party: when clients got answers, who led, and what was broken. It is for runs without a story.
  */
 final class RunOverview {
 
@@ -109,9 +111,7 @@ final class RunOverview {
     /** Leaders and nodes that were stopped come first if there are too many. */
     private List<Integer> nodes() {
         Set<Integer> told = new LinkedHashSet<>();
-        if (records.cause() instanceof PictureCause.Queue queue) {
-            told.add(records.party(queue.node()));
-        }
+        
         if (legible()) {
             records.film().reigns().forEach(one -> told.add(one.party()));
         }
@@ -161,25 +161,10 @@ final class RunOverview {
 
     /** The parties that the first client, or the first node, could not reach. */
     private Set<Integer> beyond(List<Integer> all) {
-        Set<Integer> beyond = new LinkedHashSet<>();
-        if (cut == null) {
-            return beyond;
-        }
-        for (NodeStates.Grip grip : records.film().interior().grips()) {
-            if (!records.film().faults().get(grip.fault()).equals(cut)) {
-                continue;
-            }
-            for (int from : all) {
-                Lanes.cutFrom(grip, from).stream().filter(all::contains).forEach(beyond::add);
-                if (!beyond.isEmpty()) {
-                    return beyond;
-                }
-            }
-        }
-        return beyond;
-    }
+        return cut == null ? Set.of() : Lanes.beyond(records.film(), cut, all);
+ }
 
-    /** The faults without a place of their own in the picture. */
+ /** The faults without a place of their own in the picture. */
     private List<Film.Fault> others() {
         return records.film().faults().stream()
                 .filter(one -> !one.equals(cut))
@@ -201,9 +186,7 @@ final class RunOverview {
             canvas.text(Styles.BIG, Anchor.START, 0, at + 4.5, records.name(party));
             if (records.isClient(party)) {
                 drawAnswers(party, at);
-            } else if (records.cause() instanceof PictureCause.Queue queue
-                    && queue.node().equals(records.name(party))) {
-                drawQueue(queue, at);
+            
             } else {
                 for (Interval bid : Candidacies.of(records.film(), party)) {
                     Segment bar = bar(bid.fromNanos(), bid.toNanos(), 1, at);
@@ -239,23 +222,6 @@ final class RunOverview {
         }
     }
 
-    /** The length of the queue as an area that fills the lane. */
-    private void drawQueue(PictureCause.Queue queue, double at) {
-        int most = Collections.max(queue.lengths());
-        double ground = at + half + 4;
-        List<Position> area = new ArrayList<>(List.of(new Position(left, ground)));
-        double x = left;
-        for (int window = 0; window < queue.lengths().size(); window++) {
-            double top = ground - (step - 4) * queue.lengths().get(window) / most;
-            area.add(new Position(x, top));
-            x = ruler.x(queue.windows().toNanos(window));
-            area.add(new Position(x, top));
-        }
-        area.add(new Position(x, ground));
-        canvas.add(new Mark.Polyline(Styles.QUEUE, area, true));
-        String text = "its queue: up to " + Digits.grouped(most) + " requests";
-        canvas.text(Styles.NOTE, Anchor.START, left + 6, at + 4.5, text);
-    }
 
     private static List<String> texts(Silence silence) {
         String span = FaultLabels.span(silence.nanos());
