@@ -84,7 +84,9 @@ record LogAuditor(ConsensusAuditor trace) {
         ledger.take(claim.noted());
         return had && !ConsensusAuditor.has(own, claim.entry()) && trace.caused(claim.message(), claim.noted())
                 && claim.outdated() == (role != null && DescriptionSearch.number(claim.message().message(), role.era()).orElse(Long.MAX_VALUE) < role.epoch())
-                && (claim.outdated() || ConsensusAuditor.has(sender, claim.entry()) || sender.hidden >= index);
+                && claim.compacted() == trace.all(Noted.class).anyMatch(one -> one.cause() == claim.noted().cause() && one.fact() instanceof Fact.Snapshot snapshot && !snapshot.installed()
+                        && claim.noted().fact() instanceof Fact.Truncate cut && cut.fromIndex() - 1 == snapshot.last().position())
+                && (claim.outdated() || claim.compacted() || ConsensusAuditor.has(sender, claim.entry()) || sender.hidden >= index);
     }
 
     boolean isTrue(Kept claim) {

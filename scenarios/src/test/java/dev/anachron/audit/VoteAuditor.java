@@ -114,7 +114,7 @@ record VoteAuditor(ConsensusAuditor trace) {
         return claim.nodes() == trace.nodes().size()
                 && List.copyOf(ballots.getOrDefault(claim.ballot(), Set.of())).equals(claim.acceptors())
                 && List.copyOf(others).equals(claim.others())
-                && ballots.values().stream().allMatch(some -> some.size() <= claim.acceptors().size())
+                && (2 * claim.acceptors().size() > claim.nodes() || ballots.values().stream().allMatch(some -> some.size() <= claim.acceptors().size()))
                 && claim.upon().equals(input(claim.noted()).filter(one -> trace.nodes().contains(one.from())).map(one -> one.message().type()).orElse(""));
     }
 

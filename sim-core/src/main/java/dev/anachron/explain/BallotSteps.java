@@ -48,7 +48,7 @@ final class BallotSteps {
     List<Claim> ofValue(Described decided) {
         long ballot = outcome(decided).map(this::quorum).map(Quorum::ballot).orElse(0L);
         return all.stream()
-                .filter(noted -> !value(noted).equals(decided) && (noted.fact() instanceof Fact.Chosen || ballot(noted) > ballot))
+                .filter(noted -> !value(noted).equals(decided) && (noted.fact() instanceof Fact.Chosen || ballot(noted) >= ballot))
                 .findFirst().map(other -> of(decided, value(other))).orElse(List.of());
     }
 
@@ -68,8 +68,18 @@ final class BallotSteps {
             ProposalSteps proposals = new ProposalSteps(facts);
             steps.addAll(ballot(rival.get()) == earlier.ballot() ? proposals.ofOneBallot(kept.get(0), rival.get()) : proposals.ofHigherBallot(kept, rival.get()));
         }
+        quorums.forEach(quorum -> miscounted(quorum).ifPresent(steps::add));
         steps.addAll(quorums);
         return steps;
+    }
+
+    /** A reply from before the ballot that made up for a missing acceptor. */
+    private Optional<ConsensusClaim.Miscounted> miscounted(Quorum few) {
+        Noted decision = few.noted();
+        return acceptances(all)
+                .filter(noted -> few.byMinority() && decision.fact() instanceof Fact.Chosen && noted.node().equals(decision.node()) && ballot(noted) == few.ballot())
+                .findFirst()
+                .flatMap(own -> new Replies(own.node(), decision, facts.part()).askedBefore(own.atNanos(), decision, node -> !few.acceptors().contains(node)));
     }
 
     /** The first decision for a value, or else its last acceptance. */
@@ -82,7 +92,7 @@ final class BallotSteps {
         SortedMap<Long, SortedSet<NodeId>> byBallot = new TreeMap<>();
         acceptances(all.subList(0, all.indexOf(decision) + 1)).filter(noted -> value(noted).equals(value(decision)))
                 .forEach(noted -> byBallot.computeIfAbsent(ballot(noted), unused -> new TreeSet<>()).add(noted.node()));
-        long best = byBallot.entrySet().stream().reduce((one, later) -> later.getValue().size() > one.getValue().size() ? later : one).map(Map.Entry::getKey).orElse(ballot(decision));
+        long best = byBallot.entrySet().stream().reduce((one, later) -> 2 * one.getValue().size() > facts.nodes() || one.getValue().size() > later.getValue().size() ? one : later).map(Map.Entry::getKey).orElse(ballot(decision));
         List<NodeId> acceptors = List.copyOf(byBallot.getOrDefault(best, new TreeSet<>()));
         return new Quorum(decision.atNanos(), decision, facts.trigger(decision).map(message -> message.message().type()).orElse(""), best, acceptors,
                 byBallot.values().stream().flatMap(Set::stream).filter(node -> !acceptors.contains(node)).distinct().sorted().toList(), facts.nodes());

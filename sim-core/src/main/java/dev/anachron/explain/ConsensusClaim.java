@@ -84,9 +84,10 @@ public sealed interface ConsensusClaim extends Claim {
     /**
      * A node removed an entry because of a message that did not justify it.
      *
-     * @param outdated whether the message was of an earlier epoch than the node; otherwise its sender had stored the entry, too
+     * @param outdated whether the message was of an earlier epoch than the node; otherwise its sender had the entry, too
+     * @param compacted whether the node took a snapshot of its own then, which is the reason instead of the message
      */
-    record Removed(long atNanos, Noted noted, Fact.Append entry, Delivered message, boolean outdated) implements ConsensusClaim, Decision {}
+    record Removed(long atNanos, Noted noted, Fact.Append entry, Delivered message, boolean outdated, boolean compacted) implements ConsensusClaim, Decision {}
 
     /** Because of a message, a node executed an entry or appended behind it, although the sender did not have that entry. */
     record Kept(long atNanos, Noted noted, Fact.Append entry, Delivered message) implements ConsensusClaim, Decision {}
@@ -101,7 +102,7 @@ public sealed interface ConsensusClaim extends Claim {
     record Restored(long atNanos, Noted noted, Noted snapshot, Version first) implements ConsensusClaim, Decision {}
 
     /**
-     * When a node decided or accepted a value, no ballot had more acceptors of it than this one.
+     * When a node decided or accepted a value, this was its first ballot with a majority, or else the one with most acceptors.
      *
      * @param upon the type of the message that the node was handling; empty for none
      * @param others the nodes that had accepted it only in other ballots

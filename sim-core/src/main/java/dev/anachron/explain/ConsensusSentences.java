@@ -48,7 +48,7 @@ record ConsensusSentences(Notation say) {
     /** A step, beginning with a node's name. */
     String clause(ConsensusClaim claim) {
         if (claim instanceof Reported report) {
-            return message(report.reply()) + (report.listed() ? " told " : " did not tell ") + say.name(report.reply().to()) + " that it had accepted " + value(report.accepted()) + " in " + era(BallotSteps.ballot(report.accepted()));
+            return message(report.reply()) + (report.listed() ? " told " : " did not tell ") + say.name(report.reply().to()) + " that " + say.name(report.reply().from()) + " had accepted " + value(report.accepted()) + " in " + era(BallotSteps.ballot(report.accepted()));
         } else if (claim instanceof Proposed proposed) {
             return say.name(proposed.proposer()) + " proposed " + value(proposed.noted()) + instance(proposed.noted()) + " in " + era(BallotSteps.ballot(proposed.noted()))
                     + (proposed.heard().isEmpty() ? "" : ", after hearing from " + say.names(proposed.heard()));
@@ -114,6 +114,9 @@ record ConsensusSentences(Notation say) {
     }
 
     String removal(Removed removed) {
+        if (removed.compacted()) {
+            return " from its log when it took a snapshot that did not include that entry";
+        }
         return " from its log on " + message(removed.message()) + (removed.outdated() ? ", although that message was of an earlier " + say.era() : ", although " + say.name(removed.message().from()) + " had that entry, too");
     }
 
@@ -149,7 +152,7 @@ record ConsensusSentences(Notation say) {
                 + (one.entry().epoch() != other.entry().epoch() ? value(two.first()) + " of " + era(one.entry().epoch()) + ", and " + value(two.second()) + " of " + era(other.entry().epoch()) : values);
     }
 
-    private String candidate(Noted vote) {
+    String candidate(Noted vote) {
         return NodeFacts.candidate(vote).equals(vote.node()) ? "itself" : say.name(NodeFacts.candidate(vote));
     }
 

@@ -71,9 +71,10 @@ record ConsensusSummary(Notation say) implements Summary {
             return Optional.empty();
         }
         return ofWrongStep(story)
-                .or(() -> ofBallots(story))
+                .or(() -> altered(story).map(lie -> lie + minority(story).map(few -> ", and " + few).orElse("")))
+.or(() -> ofBallots(story))
                 .or(() -> ofQuorums(story))
-                .or(() -> altered(story))
+                
                 .or(() -> story.first(RuleBroken.class).map(RuleBroken::step).filter(step -> !step.isEmpty()))
                 .map(mechanism -> mechanism + faults(story));
     }
@@ -89,7 +90,7 @@ record ConsensusSummary(Notation say) implements Summary {
     private Optional<String> ofWrongStep(Claims story) {
         return story.first(Forgot.class).filter(forgot -> !isPowerCut(forgot, story)).map(this::forgot)
                 .or(() -> story.first(VotedTwice.class).map(twice -> node(twice) + (twice.restarted() ? " forgot its vote in a restart, and" : "") + " voted for both "
-                        + say.names(List.of(NodeFacts.candidate(twice.first()), NodeFacts.candidate(twice.noted()))) + " in one " + say.era()))
+                        + words().candidate(twice.first()) + " and " + words().candidate(twice.noted()) + " in one " + say.era()))
                 .or(() -> story.first(VotedForOlderLog.class).map(vote -> node(vote) + " voted for " + say.name(NodeFacts.candidate(vote.noted())) + ", whose log was behind its own"))
                 .or(() -> story.first(Miscounted.class).map(wrong -> node(wrong) + words().miscounted(wrong) + ", and " + deed(wrong.noted().fact(), story)))
                 .or(() -> story.first(Removed.class).map(removed -> node(removed) + " removed an entry" + words().removal(removed)))
@@ -112,7 +113,9 @@ record ConsensusSummary(Notation say) implements Summary {
     }
 
     private static String deed(Fact fact, Claims story) {
-        if (story.has(Proposed.class)) {
+        if (fact instanceof Fact.Chosen) {
+ return "decided a value that no majority had accepted in one ballot";
+ } else if (story.has(Proposed.class)) {
             return "proposed another value";
         } else if (fact instanceof Fact.Served) {
             return "answered as if it still led";
@@ -130,13 +133,17 @@ record ConsensusSummary(Notation say) implements Summary {
         Optional<Reported> report = story.first(Reported.class);
         Optional<Proposed> proposal = story.last(Proposed.class);
         return report.filter(Reported::listed).flatMap(one -> proposal.map(next -> words().message(one.reply()) + " reported " + words().value(one.accepted()) + " as accepted, but " + say.name(next.proposer()) + " proposed another value all the same"))
-                .or(() -> story.all(Quorum.class).filter(one -> one.noted().fact() instanceof Fact.Chosen && one.byMinority() && !one.acceptors().isEmpty()).findFirst()
-                        .map(few -> node(few) + " decided a value that only " + ConsensusSentences.share(few.acceptors().size(), few.nodes()) + " had accepted" + (few.others().isEmpty() ? "" : " in any one " + say.era())))
+                .or(() -> minority(story))
                 .or(() -> report.flatMap(one -> proposal.map(next -> omitted(one, next, story))))
                 .or(() -> proposal.flatMap(next -> story.all(Quorum.class)
                         .filter(one -> one.atNanos() <= next.atNanos() && one.ballot() < BallotSteps.ballot(next.noted()) && one.acceptors().contains(next.proposer())).findFirst()
                         .map(first -> say.name(next.proposer()) + " had itself accepted " + words().value(first.noted()) + ", but proposed another value for that instance in " + words().era(BallotSteps.ballot(next.noted())))))
                 .or(() -> story.first(Proposed.class).flatMap(first -> proposal.filter(next -> !next.equals(first)).map(next -> say.names(Stream.of(first.proposer(), next.proposer()).distinct().toList()) + " proposed two values in the same " + words().era(BallotSteps.ballot(next.noted())))));
+    }
+
+    private Optional<String> minority(Claims story) {
+        return story.all(Quorum.class).filter(one -> one.noted().fact() instanceof Fact.Chosen && one.byMinority() && !one.acceptors().isEmpty()).findFirst()
+                        .map(few -> node(few) + " decided a value that only " + ConsensusSentences.share(few.acceptors().size(), few.nodes()) + " had accepted" + (few.others().isEmpty() ? "" : " in any one " + say.era()));
     }
 
     private String omitted(Reported report, Proposed next, Claims story) {
@@ -153,8 +160,7 @@ record ConsensusSummary(Notation say) implements Summary {
                 .or(() -> commit.filter(Committed::byMinority).map(few -> node(few) + " committed an entry that only " + ConsensusSentences.share(few.holders().size(), few.nodes()) + " had" + then))
                 .or(() -> story.all(Elected.class).filter(Elected::byMinority).reduce((one, later) -> later).map(few -> node(few) + " began to lead "
                         + (few.voters().isEmpty() ? "without a recorded vote of any other node" : "with the votes of only " + ConsensusSentences.share(few.voters().size() + 1, few.nodes()))))
-                .or(() -> commit.filter(Committed::old).map(old -> node(old) + ", leading " + words().era(old.epoch()) + ", committed an entry of the old " + words().era(old.entry().entry().epoch())
-                        + " once " + ConsensusSentences.share(old.holders().size(), old.nodes()) + " had it" + then));
+                .or(() -> commit.filter(Committed::old).map(old -> node(old) + ", leading " + words().era(old.epoch()) + ", committed an entry of the old " + words().era(old.entry().entry().epoch()) + " by counting its " + old.holders().size() + " copies" + then));
     }
 
     private Optional<String> members(Claims story) {

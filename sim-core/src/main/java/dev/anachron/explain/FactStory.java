@@ -115,25 +115,23 @@ final class FactStory {
         } else if (story.trace().events().hasNoted(Fact.Accepted.class)) {
             return one.content().equals(other.content()) ? List.of() : ballots(last).of(one.content(), other.content());
         } else if (one.equals(other)) {
-            return ofKept(last, facts.before(last, last.node()).entry(other.entry().position() - 1));
+            return ofKept(last, 1).or(() -> ofKept(first, 1)).orElse(List.of());
         }
         List<Noted> rivals = leaders(last.atNanos()).filter(noted -> NodeFacts.epoch(noted) == one.entry().epoch()).toList();
         if (one.entry().equals(other.entry()) && rivals.stream().map(Noted::node).distinct().count() > 1) {
             return new VoteSteps(facts).ofRivals(rivals);
         }
         Noted older = other.entry().epoch() < one.entry().epoch() ? last : first;
-        List<Claim> kept = ofKept(older, Contents.entry(older));
-        return kept.isEmpty() ? logs.ofLost(Contents.entry(older), last.atNanos(), false) : kept;
+        return ofKept(last, 0).or(() -> ofKept(first, 0)).orElseGet(() -> logs.ofLost(Contents.entry(older), last.atNanos(), false));
     }
 
-    /** Tells where an entry came from that a node should have removed. */
-    private List<Claim> ofKept(Noted noted, Fact.@Nullable Append entry) {
-        List<Claim> steps = new ArrayList<>();
-        Optional.ofNullable(entry).flatMap(own -> logs.kept(noted, own)).ifPresent(kept -> {
-            facts.upTo(noted).filter(one -> one.node().equals(noted.node()) && one.fact().equals(kept.entry())).findFirst().ifPresent(story::state);
-            steps.add(kept);
-        });
-        return steps;
+    /** Tells where an entry came from that a node should have removed; it is this far before the entry of the fact. */
+    private Optional<List<Claim>> ofKept(Noted noted, int before) {
+        return Optional.ofNullable(facts.before(noted, noted.node()).entry(Contents.entry(noted).entry().position() - before))
+                .flatMap(entry -> logs.kept(noted, entry))
+                .map(kept -> Stream.<Claim>concat(
+                        facts.upTo(noted).filter(one -> one.node().equals(noted.node()) && one.fact().equals(kept.entry())).limit(1).map(one -> new Step.Stated(one.atNanos(), one)),
+                        Stream.of(kept)).toList());
     }
 
     private BallotSteps ballots(Noted last) {

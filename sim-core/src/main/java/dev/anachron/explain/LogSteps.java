@@ -64,13 +64,13 @@ record LogSteps(NodeFacts facts) {
         return steps;
     }
 
-    /** A loss before the next leader; that of the leader itself or of a voter explains the election best. */
+    /** A loss before the next leader; a crash matters only on that leader or its voters. */
     private Optional<Claim> wrongLoss(Fact.Append entry, EntryHistory history, Optional<Noted> successor) {
         long untilNanos = successor.map(Noted::atNanos).orElse(SimTime.NEVER);
         List<NodeId> voters = successor.stream().flatMap(election -> Stream.concat(Stream.of(election), new VoteSteps(facts).votes(election).stream())).map(Noted::node).toList();
         return history.losses.stream()
                 .filter(loss -> loss.atNanos() <= untilNanos)
-                .filter(loss -> voters.size() < 2 || voters.contains(loss.stored().node()))
+                .filter(loss -> voters.size() < 2 || loss.by() != null || voters.contains(loss.stored().node()))
                 .limit(LOSSES_AT_MOST)
                 .flatMap(loss -> claim(entry, loss).stream())
                 .findFirst();
@@ -85,8 +85,10 @@ record LogSteps(NodeFacts facts) {
         return facts.trigger(by).flatMap(message -> {
             boolean outdated = role != null && DescriptionSearch.number(message.message(), role.era()).orElse(role.epoch()) < role.epoch();
             boolean returns = facts.upTo(by).anyMatch(noted -> noted.cause() == by.cause() && noted.fact().equals(entry));
-            return !returns && (outdated || loss.holders().contains(message.from()))
-                    ? Optional.of(new Removed(by.atNanos(), by, entry, message, outdated))
+            boolean compacted = facts.upTo(by).anyMatch(noted -> noted.cause() == by.cause() && noted.fact() instanceof Fact.Snapshot snapshot && !snapshot.installed()
+                    && by.fact().equals(new Fact.Truncate(snapshot.last().position() + 1)));
+            return !returns && (outdated || compacted || loss.holders().contains(message.from()))
+                    ? Optional.of(new Removed(by.atNanos(), by, entry, message, outdated, compacted))
                     : Optional.empty();
         });
     }
@@ -109,7 +111,7 @@ record LogSteps(NodeFacts facts) {
         } else if (!role.leads()) {
             return kept(noted, commit.entry());
         }
-        return new Replies(noted.node(), noted, facts.part()).askedBefore(role.fromNanos(), noted).map(Claim.class::cast).or(() -> facts.members(noted));
+        return new Replies(noted.node(), noted, facts.part()).askedBefore(role.fromNanos(), noted, node -> !commit.holders().contains(node)).map(Claim.class::cast).or(() -> facts.members(noted));
     }
 
     /** The entry of a later epoch that let a leader win against logs with this one. */
@@ -162,7 +164,7 @@ record LogSteps(NodeFacts facts) {
         if (!log.leads()) {
             return Optional.empty();
         } else if (facts.upTo(served).anyMatch(noted -> Roles.leads(noted.fact()) && NodeFacts.epoch(noted) > log.term())) {
-            return new Replies(served.node(), served, facts.part()).askedBefore(askedNanos, served);
+            return new Replies(served.node(), served, facts.part()).askedBefore(askedNanos, served, node -> true);
         }
         return log.lastEntry().epoch() > 0 && log.applied().epoch() < log.term() && log.lastInState() < log.lastIndex()
                 ? Optional.of(new Unready(served.atNanos(), served, log.term()))

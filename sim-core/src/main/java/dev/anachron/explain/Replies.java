@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 import dev.anachron.trace.Reason;
 
 import dev.anachron.trace.CausalGraph;
@@ -141,13 +144,13 @@ final class Replies {
         return trace.reasons().stream().anyMatch(reason -> reason.cause() == sent.cause() && reason.kind() == Reason.Kind.REFUSES && reason.party().equals(node));
     }
 
-    /** The deciding reply, if it answered a request from before this moment. */
-    Optional<Miscounted> askedBefore(long sinceNanos, Noted decision) {
-        Reply reply = trigger;
-        Sent request = reply == null ? null : reply.request();
-        return reply == null || request == null || request.atNanos() >= sinceNanos
-                ? Optional.empty()
-                : Optional.of(claim(decision, reply, Miscounted.Flaw.OLD, request));
+    /** The last reply of the deciding type that came after this moment, and answered a request from before it. */
+    Optional<Miscounted> askedBefore(long sinceNanos, Noted decision, Predicate<NodeId> senders) {
+        String type = trigger == null ? "" : trigger.type();
+        return recent.stream()
+                .filter(reply -> reply.type().equals(type) && reply.message().atNanos() >= sinceNanos && senders.test(reply.from()))
+                .flatMap(reply -> Stream.ofNullable(reply.request()).filter(request -> request.atNanos() < sinceNanos).map(request -> claim(decision, reply, Miscounted.Flaw.OLD, request)))
+                .reduce((one, later) -> later);
     }
 
     private static Miscounted claim(Noted decision, Reply reply, Miscounted.Flaw flaw, Sent request) {

@@ -131,7 +131,8 @@ final class StoryBuilder {
         addFaults(sinceNanos, untilNanos);
         List<Claim> all = new ArrayList<>(steps);
         all.removeIf(decisions()::covers);
-        StepOrder.sort(all);
+        all.removeAll(MinorFaults.of(new Claims(all)));
+        StepOrder.sort(all, trace().events());
         if (conclusion != null) {
             all.add(conclusion);
         }

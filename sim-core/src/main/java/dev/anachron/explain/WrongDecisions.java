@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.Disturbance;
+
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
@@ -58,8 +60,9 @@ record WrongDecisions(NodeFacts facts, Claims story) {
 
     private Optional<Claim> ofAnswer(Step.Answered answer) {
         LogSteps logs = new LogSteps(facts);
-        if (!story.has(Copy.Made.class)) {
-            return firstRepetition(answer).flatMap(logs::restored).map(Claim.class::cast);
+        Optional<Claim> restored = firstRepetition(answer).flatMap(logs::restored).map(Claim.class::cast);
+        if (restored.isPresent() || !story.has(Copy.Made.class)) {
+            return restored;
         }
         return facts.upTo(answer.atNanos())
                 .filter(noted -> noted.atNanos() == answer.atNanos() && noted.node().equals(answer.server()) && noted.fact() instanceof Fact.Served served && served.client().equals(answer.operation().client()))
@@ -90,11 +93,14 @@ record WrongDecisions(NodeFacts facts, Claims story) {
         if (step instanceof Step.Stated stated) {
             Noted noted = stated.noted();
             return story.all(Decision.class).anyMatch(one -> one.noted().equals(noted) && !(one instanceof Miscounted))
-                    || (noted.fact() instanceof Fact.Voted vote && !story.has(VotedTwice.class) && story.all(Elected.class).anyMatch(one -> one.noted().node().equals(vote.candidate()) && NodeFacts.epoch(one.noted()) == vote.epoch()));
+                    || (noted.fact() instanceof Fact.Voted && !story.has(VotedTwice.class) && story.has(Elected.class));
         } else if (step instanceof Copy.Gone gone) {
-            return (story.has(Proposed.class) && gone.event() instanceof Noted) || story.all(Removed.class).anyMatch(one -> one.noted().equals(gone.event()) && gone.nodes().size() == 1);
+            return (gone.event() instanceof Noted && (story.has(Proposed.class) || (story.has(Elected.class) && !story.first(Copy.Gone.class).equals(Optional.of(gone))))) || story.all(Removed.class).anyMatch(one -> one.noted().equals(gone.event()) && gone.nodes().size() == 1);
         } else if (step instanceof Copy.Made || step instanceof Copy.Holders) {
             return story.has(Committed.class) || story.has(Quorum.class);
+        } else if (step instanceof Step.Disturbed late) {
+            Disturbance how = late.message().disturbance();
+            return (how == null || how.effect() != Disturbance.Effect.ALTERED) && (story.has(Proposed.class) || story.all(Miscounted.class).anyMatch(one -> one.reply().equals(late.message())));
         } else if (step instanceof Copy.ElectedWithout) {
             return story.all(Elected.class).anyMatch(one -> one.lacked() != null);
         }

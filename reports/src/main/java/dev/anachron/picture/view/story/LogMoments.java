@@ -37,7 +37,7 @@ final class LogMoments {
     /** In the order of the story; empty if it is not about logs, ballots or votes. */
     static List<Claim> of(Claims story) {
         boolean decided = story.all(Decision.class).anyMatch(one -> !(one.noted().fact() instanceof Fact.Served));
-        if (!decided && !story.has(Disagreed.class) && (!story.has(Copy.ElectedWithout.class) || story.has(Step.Unaware.class))) {
+        if (!decided && !story.has(Disagreed.class) ) {
             return List.of();
         }
         List<Claim> best = story.list().stream()
