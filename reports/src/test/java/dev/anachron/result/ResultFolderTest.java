@@ -129,4 +129,20 @@ class ResultFolderTest {
                     .toList();
         }
     }
+
+    @Test
+    void aPageThatCannotBeComposedLeavesTheOldResult(@TempDir Path parent) throws Exception {
+        Path folder = parent.resolve("result");
+        String scenario = Example.report("base").scenario().name();
+        ResultFolder.write(folder, scenario, files("base"));
+        List<String> before = FreshFolder.names(folder);
+
+        assertThatThrownBy(() -> ResultFolder.write(folder, scenario, files("base", "lease"), () -> {
+                    throw new IllegalStateException("no page");
+                }))
+                .hasMessage("no page");
+
+        assertThat(FreshFolder.names(folder)).isEqualTo(before);
+        assertThat(FreshFolder.names(parent)).containsExactly("result");
+    }
 }

@@ -54,7 +54,7 @@ final class PlotPainter {
     }
 
     static void paint(Drawing drawing, Mark.Plot plot, Graphics2D graphics) {
-        BandPainter.paint(plot, graphics);
+        
         JFreeChart chart = new PlotPainter(drawing, plot).chart();
         chart.draw(graphics, new Rectangle2D.Double(0, 0, drawing.width(), drawing.height()));
     }

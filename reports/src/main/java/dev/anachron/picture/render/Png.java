@@ -73,6 +73,11 @@ public final class Png {
         double scale = width / drawing.width();
         graphics.scale(scale, scale);
         for (Mark mark : drawing.marks()) {
+            if (mark instanceof Mark.Plot plot) {
+                BandPainter.paint(plot, graphics); // first, since they are opaque
+            }
+        }
+        for (Mark mark : drawing.marks()) {
             pin(graphics);
             if (mark instanceof Mark.Plot plot) {
                 PlotPainter.paint(drawing, plot, graphics);

@@ -1,5 +1,10 @@
 package dev.anachron.picture.render;
 
+
+import dev.anachron.picture.figure.Axis;
+import java.util.stream.IntStream;
+import dev.anachron.picture.figure.Scale;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.picture.figure.Figure;
@@ -119,5 +124,16 @@ class PngTest {
             at += 12 + length;
         }
         return names;
+    }
+
+    @Test
+    void overlappingBandsAreDarker() {
+        Axis axis = new Axis.Numbers("", "", Scale.LINEAR, 0, 4);
+        Figure figure = new Figure(new Figure.Heading("Bands", "", "", ""), axis, axis, List.of(),
+                List.of(new Figure.Band(1, 3, ""), new Figure.Band(2, 3, "")), List.of());
+
+        BufferedImage image = Png.image(figure.drawing(), 960);
+
+        assertThat(IntStream.of(170, 390, 610, 830).map(x -> image.getRGB(x, 470) & 0xFF)).containsExactly(255, 238, 222, 255);
     }
 }

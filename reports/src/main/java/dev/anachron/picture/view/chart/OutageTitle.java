@@ -1,5 +1,8 @@
 package dev.anachron.picture.view.chart;
 
+import java.util.stream.Stream;
+import dev.anachron.check.measure.WriteOutage;
+
 import java.util.Comparator;
 import dev.anachron.base.Digits;
 import dev.anachron.trace.FaultType;
@@ -20,7 +23,7 @@ public final class OutageTitle {
     /** A shorter outage is rather one slow request. */
     private static final long SHORTEST_NANOS = 100 * SimTime.MILLI;
 
-    private record Outage(NodeId client, Interval time) {}
+    private record Outage(NodeId client, Interval time, boolean onlyWrites) {}
 
     private final Judged judged;
 
@@ -39,10 +42,13 @@ public final class OutageTitle {
                 .mapToLong(Operation::returnedNanos)
                 .min()
                 .orElse(0);
-        return Outages.of(judged.dossier()).byClient().entrySet().stream()
-                .flatMap(client -> client.getValue().stream().map(time -> new Outage(client.getKey(), time)))
+        Stream<Outage> whole = Outages.of(judged.dossier()).byClient().entrySet().stream()
+                .flatMap(client -> client.getValue().stream().map(time -> new Outage(client.getKey(), time, false)));
+        Stream<Outage> writes = WriteOutage.longest(judged.dossier()).map(one -> new Outage(one.client(), one.time(), true)).stream();
+        return Stream.concat(whole, writes)
                 .filter(one -> one.time.nanos() >= SHORTEST_NANOS && !isStartUp(one.time, servedNanos))
-                .max(Comparator.comparingLong(one -> one.time.nanos()))
+                // An outage of writes must be much longer to matter more than one of everything.
+                .max(Comparator.comparingLong(one -> one.time.nanos() / (one.onlyWrites ? 2 : 1)))
                 .map(this::text);
     }
 
@@ -51,11 +57,11 @@ public final class OutageTitle {
         boolean early = time.fromNanos() < servedNanos || time.toNanos() < SimTime.SECOND;
         return early
                 && time.nanos() < judged.run().simulatedNanos() / 4
-                && faults(time).stream().allMatch(fault -> fault.atNanos() == 0);
+                && faults(time).stream().allMatch(fault -> fault.atNanos() == 0 && fault.untilNanos() > time.toNanos());
     }
 
     private String text(Outage outage) {
-        return outage.client + " got no answer" + (judged.dossier().parts().size() > 1 ? " from one shard" : "")
+        return outage.client + (outage.onlyWrites ? "'s writes" : "") + " got no answer" + (judged.dossier().parts().size() > 1 ? " from one shard" : "")
                 + " for " + Durations.text(outage.time.nanos()) + when(outage.time);
     }
 

@@ -65,7 +65,7 @@ public final class TitleWords {
     }
 
     /** The text with a capital first letter. */
-    static String capitalised(String text) {
+    public static String capitalised(String text) {
         return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }

@@ -80,9 +80,9 @@ class ChartsTest {
     void theDethronedLeaderGoesOnBelieving() {
         assertThat(small("leaders").text()).isEqualTo("""
                         title: Who believed itself leader · base
-                        subtitle: 2 terms had a leader; n1 believed itself leader for 3.8s after it was voted out
+                        subtitle: n1 believed itself leader for 3.8s after it was voted out; 2 terms had a leader
                         alt: A lane for each node with a bar while it believed itself leader: \
-                        2 terms had a leader; n1 believed itself leader for 3.8s after it was voted out.
+                        n1 believed itself leader for 3.8s after it was voted out; 2 terms had a leader.
                         x: time [s] linear 0 .. 10
                         y: lanes n1, n2, n3
                         band: 2 .. 6 partition n1 | n2 n3
@@ -121,8 +121,8 @@ class ChartsTest {
     void whoWaitsInVainIsNotServed() {
         assertThat(small("availability").text())
                 .startsWith("""
-                        title: Availability · base
-                        subtitle: at worst 0 %, at 2.6 s; reads were answered, but no write of c1 for 4.5 s from 2.500 s
+                        title: c1's writes got no answer for 4.5 s during the fault
+                        subtitle: Availability · base: at worst 0 %, at 2.6 s
                         """)
                 .contains(
                         "  2.2 100\n  2.4 50\n  2.6 0\n  2.8 0\n  3 0\n  3.2 0\n  3.4 50\n  3.6 100\n")

@@ -50,7 +50,7 @@ class StillsTest {
     void theLogsWhereTheyPart() {
         assertThat(new StateChart().draw(SampleMessages.lostEntry()).text()).isEqualTo("""
                 title: What each node had when it mattered · base
-                subtitle: leader-completeness is violated; framed: the node knows it to be committed
+                subtitle: framed: the node knows it to be committed; leader-completeness is violated
                 alt: What the nodes had in the end; n1, 1@1 x=1, 2@1 x=2; n2, 1@1 x=1, 2@2 no-op.
                 x: bare 0 .. 6.2
                 y: lanes n1, n2

@@ -61,11 +61,12 @@ public final class AvailabilityChart extends AbstractChart implements Chart {
         if (percent.length == 0) {
             return summaryHeading(judged, content, "no client asked for anything", true);
         }
-        String worst = told(Arrays.stream(percent).min().orElse(0), windows, percent);
+        double least = Arrays.stream(percent).min().orElse(0);
+ String worst = told(least, windows, percent);
         List<String> writes = WriteOutage.longest(judged.dossier()).map(WriteOutage::text).stream().toList();
-        return OutageTitle.of(judged)
+        return OutageTitle.of(judged).filter(outage -> least < 100)
                 .map(outage -> TitleWords.heading(title(judged) + ": " + worst, outage,
-                        writes.stream().map(one -> "Also, " + one + ".").toList(), ""))
+                        writes.stream().map(one -> TitleWords.capitalised(one) + ".").toList(), ""))
                 .orElseGet(() -> summaryHeading(judged, content, Stream.concat(Stream.of(worst), writes.stream()).toList(), false));
     }
 

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.chart.map;
 
+import dev.anachron.base.Enumerations;
+
 import dev.anachron.picture.view.chart.TitleWords;
 
 import dev.anachron.check.Verdict;
@@ -143,7 +145,7 @@ public final class ConsistencyMapChart extends AbstractChart implements Chart {
         List<String> strongest = Lattice.strongest(judged.verdicts());
         String subtitle = strongest.isEmpty()
                 ? "no model was put to the test and held"
-                : "the strongest that held: " + String.join(", ", strongest);
+                : "the strongest that held: " + Enumerations.first(strongest.size() > 3 ? 2 : 3, strongest);
         String alt = models.entrySet().stream()
                 .map(entry -> entry.getKey().text + ": " + String.join(", ", entry.getValue()))
                 .collect(Collectors.joining("; "));
