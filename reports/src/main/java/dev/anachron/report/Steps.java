@@ -1,5 +1,7 @@
 package dev.anachron.report;
 
+import dev.anachron.check.Verdict.Evidence;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -60,13 +62,16 @@ public final class Steps {
 
     /** All steps in order of time. Without notes there are none if the script is long or clients have workloads, too. */
     public static List<Told> of(Judged judged) {
+        return of(judged, judged.chronicle());
+    }
+
+    private static List<Told> of(Judged judged, List<Evidence> chronicle) {
         List<Caption> captions = captions(judged);
         Setup setup = judged.variant().setup();
         List<ScriptStep> script = setup.script();
         boolean whole = setup.clients().stream().allMatch(client -> client.workload() == null);
         List<Told> steps = new ArrayList<>();
-        judged.chronicle()
-                .forEach(step ->
+        chronicle.forEach(step ->
                         steps.add(new Told(step.atNanos(), -1, "", step.text(), step.parties())));
         if (captions.isEmpty() && (!whole || script.size() > MANY)) {
             return List.copyOf(steps);
@@ -91,7 +96,7 @@ public final class Steps {
      * is about is left out, since the story has it.
      */
     public static List<Told> among(List<Told> story, Judged judged) {
-        if (!captioned(judged)) {
+        if (story.isEmpty() ? !captioned(judged) : captions(judged).isEmpty()) {
             return story;
         }
         Set<Integer> known = story.stream()
@@ -99,12 +104,8 @@ public final class Steps {
                 .filter(operation -> operation >= 0)
                 .collect(Collectors.toSet());
         List<Told> all = new ArrayList<>();
-        for (Told step : of(judged)) {
-            if (story.stream()
-                    .anyMatch(told ->
-                            told.atNanos() == step.atNanos() && told.text().equals(step.text()))) {
-                continue; // a fault may be part of both
-            }
+        // A story has the steps of the chronicle that matter, and the others would go on after its conclusion.
+        for (Told step : story.isEmpty() ? of(judged) : of(judged, List.of())) {
             if (!known.contains(step.operation())) {
                 all.add(step);
             } else if (!step.caption().isEmpty()) {

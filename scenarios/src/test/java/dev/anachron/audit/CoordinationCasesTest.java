@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import dev.anachron.report.Steps;
+
 import org.junit.jupiter.params.provider.CsvSource;
 import dev.anachron.trace.FaultType;
 import java.nio.file.Files;
@@ -79,7 +81,11 @@ class CoordinationCasesTest {
 
     @Test
     void noChronicleFollowsTheStoryOfAWait() throws Exception {
-        assertThat(judged("paused-holder").chronicle()).isEmpty();
+        Judged judged = judged("paused-holder");
+        List<Steps.Told> story = List.of(new Steps.Told(0, -1, "", "So it ended.", List.of()));
+
+        assertThat(judged.chronicle()).isNotEmpty();
+        assertThat(Steps.among(story, judged)).isEqualTo(story);
     }
 
     @Test

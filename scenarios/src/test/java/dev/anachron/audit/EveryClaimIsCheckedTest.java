@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Comparator;
 
 import java.util.ArrayList;
@@ -51,8 +53,8 @@ class EveryClaimIsCheckedTest {
     /** Auditors read the trace many times, so longer runs are left out. */
     private static final long EVENTS_AT_MOST = 12_000;
 
-    /** Only for shorter runs are the causes sought, which takes more runs. */
-    private static final long EVENTS_WITH_CAUSES = 1_500;
+    /** Only for short histories are the causes sought, which takes more runs and checks. */
+    private static final int OPERATIONS_WITH_CAUSES = 30;
 
     private static final long BUDGET = 2_000;
 
@@ -115,14 +117,14 @@ class EveryClaimIsCheckedTest {
     private void sample(Sample sample) {
         long t0 = System.nanoTime(); int n0 = unchecked.values().stream().mapToInt(List::size).sum(); //DEBUG
         Judged judged = Judgement.within(BUDGET, sample.simulated());
-        Judged told = judged.run().events() <= EVENTS_WITH_CAUSES ? StoryCauses.of(judged) : judged;
+        Judged told = judged.run().history().operations().size() <= OPERATIONS_WITH_CAUSES ? StoryCauses.of(judged) : judged;
         Map<Class<?>, Integer> tried = new HashMap<>();
         Stream.concat(told.explained().stream(), told.limits().stream()).distinct().forEach(finding -> sample(sample.name(), told, finding, tried));
         System.out.println("DBG " + (System.nanoTime() - t0) / 1000000 + " " + (n0 - unchecked.values().stream().mapToInt(List::size).sum()) + " " + sample.name() + " " + judged.run().events()); //DEBUG
     }
 
     private void sample(String name, Judged judged, Finding finding, Map<Class<?>, Integer> tried) {
-        for (Claim claim : judged.claims(finding)) {
+        for (Claim claim : within(judged.claims(finding)).toList()) {
             Class<?> kind = claim.getClass();
             List<RecordComponent> open = unchecked.get(kind);
             if (open == null || tried.merge(kind, 1, Integer::sum) > OF_A_KIND_IN_A_RUN) {
@@ -148,5 +150,13 @@ class EveryClaimIsCheckedTest {
         } catch (RuntimeException e) {
             return true;
         }
+    }
+
+    /** The claims of a story, with those that are parts of others. */
+    private static Stream<Claim> within(@Nullable Object value) {
+        if (value instanceof Claim claim) {
+            return Stream.concat(Stream.of(claim), Stream.of(claim.getClass().getRecordComponents()).flatMap(part -> within(Falsifier.value(claim, part))));
+        }
+        return value instanceof List<?> list ? list.stream().flatMap(EveryClaimIsCheckedTest::within) : Stream.empty();
     }
 }

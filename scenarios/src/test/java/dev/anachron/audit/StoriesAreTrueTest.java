@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import java.util.Optional;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
@@ -117,7 +119,7 @@ class StoriesAreTrueTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
         true;  partition: [[n1, c1], [n2, c2]]; durability;      Copy message from n1 to n2 was lost in the partition & was lost: c1 had been told & The cause is the partition
-        false; pause: n2;                       unavailable-for; went to n2, which was paused & got no answer & The cause is the pause
+        false; pause: n2;                       unavailable-for; was paused & got no answer & The cause is the pause
         """)
     void ofAProtocolFromOutside(boolean earlyAck, String fault, String subject, String said)
             throws InvalidScenarioException {
@@ -217,6 +219,8 @@ class StoriesAreTrueTest {
     private void audit(String name, Judged judged, Finding finding) {
         Dossier run = judged.dossier();
         Narrator narrator = new Narrator(run);
+        assertThat(narrator.outcome(judged.claims(finding))).as(name).isNotEqualTo(Optional.of(""));
+        assertThat(narrator.cause(judged.claims(finding))).as(name).isNotEqualTo(Optional.of(""));
         for (Claim claim : judged.claims(finding)) {
             kinds.merge(claim.getClass().getSimpleName(), 1, Integer::sum);
             String sentence = narrator.sentence(claim).text();
@@ -228,18 +232,13 @@ class StoriesAreTrueTest {
         }
     }
 
-    /** A conclusion names faults as its cause, or as the end of the messages in an outage. */
+    
     private void compare(String name, Judged judged, Finding finding) {
         Set<Integer> named = new TreeSet<>();
         for (Claim claim : judged.claims(finding)) {
             if (claim instanceof Conclusion.Cause cause) {
                 cause.ways()
                         .forEach(way -> way.faults()
-                                .forEach(strike -> named.add(judged.run().planned(strike))));
-            } else if (claim instanceof Conclusion.Outage outage) {
-                outage.seen()
-                        .forEach(path -> Stream.ofNullable(
-                                        path instanceof Path.Messages some ? some.fault() : null)
                                 .forEach(strike -> named.add(judged.run().planned(strike))));
             }
         }

@@ -56,7 +56,6 @@ import java.util.stream.Stream;
  * The last claim is the cause that runs without some faults have confirmed.
  */
 public final class Explanation {
-    private static final String DURABILITY = "durability";
 
     private Explanation() {}
 
@@ -75,7 +74,7 @@ public final class Explanation {
             claims.addAll(WaitStories.ofWaits(subject, run, causes));
         }
         if (claims.isEmpty()) {
-            claims.addAll(ofEvidence(subject, verdict, run, causes));
+            claims.addAll(EvidenceStories.of(subject, verdict, run, causes));
         }
         if (claims.isEmpty() && !run.trace().events().isEmpty()) {
             claims.addAll(LimitStories.of(subject, run, causes));
@@ -115,10 +114,9 @@ public final class Explanation {
                 .toList();
     }
 
-    /** Whether the story of a promise has those of such steps that matter. */
+    /** Whether the story of a promise consists of such steps. */
     public static boolean isAboutSessions(String subject, Dossier run) {
-        return (Waits.isAbout(subject)
-                        || subject.equals("mutual-exclusion")
+        return (subject.equals("mutual-exclusion")
                         || Checkers.COORDINATION.stream()
                                 .anyMatch(checker -> checker.name().equals(subject)))
                 && Wakings.possible(run);
@@ -126,79 +124,6 @@ public final class Explanation {
 
 
 
-    static List<Claim> ofEvidence(
-            String subject, Verdict verdict, Dossier run, Causes causes) {
-        if (subject.equals(Storm.PROMISE)) {
-            return StormStory.of(new StoryBuilder(run, causes));
-        }
-        if (subject.equals(NoExceptions.NAME)) {
-            return ExceptionStory.of(
-                    run.trace().aftermath().exceptions().get(0), new StoryBuilder(run, causes));
-        }
-        List<Operation> blamed = Proofs.operations(verdict, run.history());
-        List<Noted> facts = verdict.evidence().stream()
-                .flatMap(piece -> Stream.ofNullable(piece.noted()))
-                .toList();
-        if (Checkers.isOfSteps(subject)) {
-            return FactStory.ofRule(subject, new StoryBuilder(run.part(verdict), causes));
-        }
-        if (IsolationChecker.judges(run.history())) {
-            return blamed.isEmpty()
-                    ? List.of()
-                    : TransactionStory.of(
-                            subject.equals(DURABILITY) ? blamed.subList(0, 1) : blamed,
-                            new StoryBuilder(run, causes));
-        }
-        StoryBuilder story = new StoryBuilder(run.part(verdict), causes);
-        if (Checkers.OF_WORKLOADS.stream().anyMatch(checker -> checker.name().equals(subject))) {
-            return WorkloadStory.of(blamed, story);
-        } else if (isAboutSessions(subject, run) && !facts.isEmpty()) {
-            return SessionStory.of(facts, story);
-        } else if (facts.size() == 2 && facts.get(0).fact() instanceof Fact.Event) {
-            return ClockStory.of(facts.get(0), facts.get(1), story);
-        } else if (subject.equals(EmptyReads.NAME) && !blamed.isEmpty()) {
-            return EmptyReadStory.of(new EmptyReads().errors(story.part), story);
-        } else if (subject.equals(ReturnedItems.NAME) && blamed.size() == 2) {
-            return ReturnedItemStory.of(blamed.get(0), blamed.get(1), story);
-        } else if (subject.equals(BelatedWrites.NAME) && blamed.size() == 3) {
-            return LateWriteStory.of(blamed.get(0), blamed.get(1), blamed.get(2), story);
-        } else if (subject.equals("convergence") && blamed.size() == 2) {
-            return DivergenceStory.of(blamed.get(0), blamed.get(1), story);
-        }
-        List<Claim> special = blamed.isEmpty() ? ofHoldsOrOrders(facts, story) : ofLockOrWatch(blamed, story);
-        if (!special.isEmpty()) {
-            return special;
-        }
-        Optional<Operation> read = Proofs.wrongRead(blamed, story.part);
-        if (read.isPresent()) {
-            ForeignMarkers.of(read.get(), run).ifPresent(story::add);
-            return ReadStory.of(read.get(), blamed, story);
-        }
-        if (blamed.stream().anyMatch(one -> one.ok() && one.isRead() && one.servedBy() == null)) {
-            return List.of(); // without its node, nothing is known about a read
-        }
-        List<Operation> changes = blamed.stream()
-                .filter(one -> one.ok() && !one.isRead() && one.servedBy() != null)
-                .toList();
-        Optional<Change> lost = Stream.concat(
-                        changes.stream()
-                                .filter(Durability.lost(story.part)::contains)
-                                .map(Change::of),
-                        verdict.evidence().stream()
-                                .map(Evidence::entry)
-                                .filter(entry -> !entry.equals(Version.NONE))
-                                .map(entry -> new Change(entry, null, null)))
-                .findFirst();
-        boolean answerIsWrong = changes.size() > 1
-                && !subject.equals(DURABILITY)
-                && changes.stream().anyMatch(one -> one.command().answers());
-        if (lost.isPresent() && !answerIsWrong) {
-            return LossStory.of(lost.get(), story);
-        }
-        return !changes.isEmpty()
-                ? ChangesStory.of(changes, story)
-                : facts.isEmpty() ? List.of() : FactStory.of(facts, story);
-    }
 
 
 
@@ -210,23 +135,5 @@ public final class Explanation {
 
 
 
-    private static List<Claim> ofHoldsOrOrders(List<Noted> facts, StoryBuilder story) {
-        return facts.size() == 2 && facts.get(0).fact() instanceof Fact.Lease
-                ? LockStory.ofTwoHolds(facts.get(0), facts.get(1), story)
-                : GeneralsStory.of(facts, story);
-    }
 
-    private static List<Claim> ofLockOrWatch(List<Operation> blamed, StoryBuilder story) {
-        Operation last = blamed.get(blamed.size() - 1);
-        if (last.ok() && last.isRead() && last.servedBy() == null && Wakings.possible(story.part)) {
-            return WatchStory.ofCopy(last, story);
-        } else if (blamed.stream().allMatch(one -> one.command().locks() && one.ok())) {
-            return LimitStories.ofPromises(story, new MutualExclusion());
-        }
-        return blamed.stream()
-                .filter(FencedWrites::is)
-                .reduce((one, later) -> later)
-                .map(write -> LockStory.of(write, story))
-                .orElse(List.of());
-    }
 }

@@ -79,7 +79,7 @@ final class LimitStories {
     }
 
     private static List<Claim> ofExample(Optional<Operation> example, String measure, StoryBuilder story) {
-        return example.map(one -> Explanation.ofEvidence(measure, Verdict.invalid("", List.of(Evidence.of(one))), story.part, story.causes)).orElse(List.of());
+        return example.map(one -> EvidenceStories.of(measure, Verdict.invalid("", List.of(Evidence.of(one))), story.part, story.causes)).orElse(List.of());
     }
 
     /** The story of the first of these promises that is broken. */
@@ -87,7 +87,7 @@ final class LimitStories {
         for (Checker checker : checkers) {
             Verdict verdict = checker.judge(story.part);
             if (verdict.status() == Status.INVALID) {
-                return Explanation.ofEvidence(checker.name(), verdict, story.part, story.causes);
+                return EvidenceStories.of(checker.name(), verdict, story.part, story.causes);
             }
         }
         return List.of();

@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.stream.Stream;
+
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
@@ -51,5 +54,9 @@ final class Proofs {
                                         && !one.isRead()
                                         && one.client().equals(read.client())
                                         && read.precedes(one)));
+    }
+
+    static List<Noted> facts(Verdict verdict) {
+        return verdict.evidence().stream().flatMap(piece -> Stream.ofNullable(piece.noted())).toList();
     }
 }
