@@ -1,5 +1,9 @@
 package dev.anachron.page;
 
+
+import dev.anachron.spi.Requirement;
+import java.util.Set;
+
 import java.util.Comparator;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
@@ -31,9 +35,22 @@ final class SettingPhrases {
         boolean quorums = pair.stream().anyMatch(name -> !own.agree(other, name));
         return declared.stream()
                 .filter(one -> !own.agree(other, one.name()) || (quorums && pair.contains(one.name()) && own.has(one.name())))
-                .sorted(Comparator.comparing(one -> QUORUMS.getOrDefault(one.name(), "other")))
+                .filter(one -> !isSwitchedOff(one, declared, own, other))
+.sorted(Comparator.comparing(one -> QUORUMS.getOrDefault(one.name(), "other")))
                 .map(one -> own.has(one.name()) ? phrase(one, own) : spaced(one.name()) + " not set")
                 .toList();
+    }
+
+    /** Whether another difference takes the effect from a setting, whose value would then mislead. */
+    private static boolean isSwitchedOff(Setting setting, List<Setting> declared, Settings own, Settings other) {
+        boolean comparable = declared.stream().allMatch(one -> one.fallback().isEmpty() || other.has(one.name()));
+        return comparable && setting.requirements().stream()
+                .anyMatch(one -> one.name().isEmpty() && !isMet(one, own) && isMet(one, other));
+    }
+
+    private static boolean isMet(Requirement requirement, Settings values) {
+        return requirement.test().test(new Requirement.Situation(
+                values, List.of(values), 2, Set.of(), Set.of(), Set.of(), Set.of(), SimTime.NEVER));
     }
 
     private static String phrase(Setting setting, Settings values) {

@@ -57,7 +57,7 @@ class DerivedAnswersTest {
             clients.bob.retry: 30ms                    | a retry after 20 ms for bob | a retry after 30 ms for bob
             """)
     void bothCardsNameWhatDiffers(String change, String base, String variant) throws Exception {
-        Report report = report("deadlock", "variants={ other: { " + change + " } }");
+        Report report = report("deadlock", "variants.other={ " + change + " }");
 
         assertThat(report.variants()).extracting(one -> Distinction.of(one, report).text()).containsExactly(base, variant);
     }
@@ -76,7 +76,7 @@ class DerivedAnswersTest {
 
     @Test
     void thePictureIsOfTheVariantThatTheAnswerTells() throws Exception {
-        PageView page = PageView.of(report("geo-ryw", "expect={ latency.write.p50: '< 9s' }", "variants={ sync: { cluster.settings.replication: sync } }"));
+        PageView page = PageView.of(report("geo-ryw", "expect={ latency.write.p50: '< 9s' }", "variants.sync={ cluster.settings.replication: sync }"));
 
         assertThat(page.answer()).startsWith("With sync replication, ");
         assertThat(page.shown().row().name()).isEqualTo("sync");
