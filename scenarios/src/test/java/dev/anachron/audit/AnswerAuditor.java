@@ -46,17 +46,10 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
                     && changes().allMatch(one -> one.command() instanceof Command.Write write && !write.value().equals(operation.value()));
         } else if (claim instanceof Conclusion.Unexplained odd) {
             return afterIt && (odd.item() == null || operations().anyMatch(one -> names(one.command(), odd.item())));
-        } else if (claim instanceof Conclusion.Empty empty) {
-            return atItsEnd && isEmpty(empty);
+        
         } else if (claim instanceof Conclusion.Returned returned) {
             return atItsEnd && hasReturned(returned.removal(), returned.item());
-        } else if (claim instanceof Conclusion.SharedLock shared) {
-            return isShared(shared);
-        } else if (claim instanceof Conclusion.Furthest furthest) {
-            return claim.atNanos() == operation.invokedNanos() && differsFrom(furthest.before())
-                    && furthest.before().client().equals(operation.client());
-        } else if (claim instanceof Conclusion.Stalest stalest) {
-            return claim.atNanos() == operation.invokedNanos() && isStalest(stalest);
+        
         }
         throw new AssertionError("no check for " + claim.getClass());
     }
@@ -143,14 +136,6 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
                 .anyMatch(got -> trace.of(Sent.class).anyMatch(sent -> sent.id() == got.id() && !sent.message().equals(got.message())));
     }
 
-    private boolean isEmpty(Conclusion.Empty empty) {
-        List<Operation> all = new EmptyReads().errors(auditor.run);
-        return operation.value().equals(Value.NIL) && isRival(empty.deletion())
-                && empty.deletion().command().equals(new Command.Delete(key()))
-                && empty.deletion().invokedNanos() < operation.returnedNanos()
-                && empty.count() == all.size()
-                && empty.untilNanos() == all.stream().mapToLong(Operation::returnedNanos).max().orElse(0);
-    }
 
     private boolean hasReturned(Operation removal, Value item) {
         return isRival(removal) && removal.precedes(operation)
@@ -160,26 +145,5 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
                         && removal.precedes(one) && !operation.precedes(one));
     }
 
-    private boolean isShared(Conclusion.SharedLock shared) {
-        NodeId successor = shared.successor();
-        Set<Long> tokens = auditor.trace.of(Noted.class)
-                .flatMap(noted -> noted.fact() instanceof Fact.Lease lease && lease.change() == Fact.Lease.Change.GIVEN
-                        && lease.client().equals(successor) && noted.atNanos() <= shared.atNanos()
-                        ? Stream.of(lease.token()) : Stream.empty())
-                .collect(Collectors.toSet());
-        return operation.command() instanceof Command.Write && operation.invokedNanos() <= shared.atNanos()
-                && !operation.client().equals(successor) && (successor == null || !tokens.isEmpty())
-                && (!shared.both() || operations().anyMatch(one -> one.client().equals(successor)
-                        && one.command() instanceof Command.Write write && tokens.contains(write.token())))
-                && (shared.update() == null || FencedWrites.lost(auditor.run.history()).contains(shared.update()));
-    }
 
-    private boolean isStalest(Conclusion.Stalest stalest) {
-        long sinceNanos = operation.invokedNanos() - stalest.staleNanos();
-        List<ReadStaleness> stale = Staleness.of(auditor.run).stream().filter(ReadStaleness::stale).toList();
-        return stale.size() == stalest.count()
-                && stale.stream().mapToLong(ReadStaleness::staleNanos).max().orElse(-1) == stalest.staleNanos()
-                && (operations().anyMatch(one -> one.ok() && one.returnedNanos() == sinceNanos)
-                        || auditor.trace.of(Noted.class).anyMatch(noted -> noted.atNanos() == sinceNanos));
-    }
 }

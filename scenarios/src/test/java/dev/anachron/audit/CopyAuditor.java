@@ -70,12 +70,7 @@ final class CopyAuditor {
             Reason reason = decided.reason();
             return trace.reasons().contains(reason) && reason.atNanos() == decided.atNanos()
                     && trace.of(Delivered.class).anyMatch(got -> got.number() == reason.cause() && got.from().equals(reason.party()));
-        } else if (claim instanceof Copy.TransactionGone gone) {
-            return trace.of(ProcessChanged.class)
-                    .anyMatch(one -> one.node().equals(gone.node())
-                            && one.change() == ProcessChanged.Change.CRASHED
-                            && one.atNanos() >= gone.operation().invokedNanos()
-                            && one.atNanos() <= gone.atNanos());
+        
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

@@ -79,9 +79,7 @@ public sealed interface Copy extends Claim {
 
     
 
-    /** After its last restart, a node that had executed a write of a committed transaction did not have it. */
-    record TransactionGone(long atNanos, Operation operation, int number, NodeId node, Action write)
-            implements Copy, OfOperation {}
+    
 
 
     /** A node still led, although a message from the epoch of a later leader had reached it. */

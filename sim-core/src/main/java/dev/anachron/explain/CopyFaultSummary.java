@@ -154,4 +154,13 @@ final class CopyFaultSummary {
         crash.ifPresent(unused -> mention(FaultType.CRASH));
         return crash.map(some -> " after " + say.names(some.nodes()) + " had crashed").orElse("");
     }
+
+
+    /** A node's own reason for not waiting for others, in brackets. */
+    Optional<String> loweredGuarantee() {
+        return story.all(Path.Refused.class)
+                .filter(refused -> refused.by().equals(refused.to()) && refused.type().isEmpty())
+                .findFirst()
+                .map(refused -> " (" + say.names(refused.by()) + ": " + refused.why() + ")");
+    }
 }

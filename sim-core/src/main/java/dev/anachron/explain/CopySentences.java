@@ -77,17 +77,14 @@ record CopySentences(Notation say) {
                                     + (older.hint()
                                             ? ", which had kept it as a hint for another node."
                                             : "."));
-        } else if (copy instanceof Copy.Merged merged) {
+        }
+        Copy.Merged merged = (Copy.Merged) copy;
             String node = say.name(merged.message().to());
             return node + " got the copy of " + say.name(merged.message().from())
                     + ", which still had " + merged.item().text() + ". After the merge, " + node
                     + " had it again.";
         
-        }
-        Copy.TransactionGone gone = (Copy.TransactionGone) copy;
-        return "The disk of " + say.name(gone.node()) + " did not have T" + gone.number() + "'s "
-                + (gone.write().kind() == Action.Kind.APPEND ? "append " : "write ")
-                + gone.write().key() + "=" + gone.write().value().text() + ".";
+        
     }
 
     private String made(Change change, Noted noted) {

@@ -190,7 +190,10 @@ final class ReadStory {
                 && !paths.copies.holders().contains(server)) {
             paths.tellUsurper();
             paths.tellLosses(node -> true);
-            Stream.ofNullable(change.operation()).forEach(told -> paths.tellHolders(told.returnedNanos()));
+            Stream.ofNullable(change.operation()).forEach(told -> {
+ paths.tellHolders(told.returnedNanos());
+ tellLoweredGuarantee(told, story);
+ });
         } else if (!paths.tellLosses(server::equals)
                 && state.applied().position() < change.version().position()
                 && story.trace().events().hasNoted(Fact.Apply.class)) {
@@ -228,7 +231,7 @@ final class ReadStory {
             paths.tellEarlierWinner(write -> write.version().equals(answer.version()));
         }
         paths.tellOlder(knownNanos, answer.version()::equals);
-        tellLoweredGuarantee();
+        tellLoweredGuarantee(answer, story);
         if (asked.isEmpty()
                 && !paths.copies.holders().contains(server)
                 && story.part.shard().nodes().contains(server)) {
@@ -270,10 +273,10 @@ final class ReadStory {
     }
 
     /** A node that stops waiting for others says so. */
-    private void tellLoweredGuarantee() {
-        Reasons.between(story.trace(), answer.invokedNanos(), exchange.answeredNanos()).stream()
-                .filter(reason -> reason.kind() == Reason.Kind.REFUSES && reason.node().equals(server) && reason.party().equals(server))
-                .reduce((one, later) -> later)
+    static void tellLoweredGuarantee(Operation operation, StoryBuilder story) {
+        Reasons.between(story.trace(), operation.invokedNanos(), operation.returnedNanos()).stream()
+                .filter(reason -> reason.kind() == Reason.Kind.REFUSES && reason.node().equals(operation.servedBy()) && reason.party().equals(reason.node()))
+                .findFirst()
                 .ifPresent(reason -> story.add(Reasons.claim(reason, "")));
     }
 

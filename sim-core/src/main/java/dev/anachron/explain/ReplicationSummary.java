@@ -20,7 +20,7 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
     Optional<String> loss() {
         return story.first(Step.Unaware.class).map(this::unaware)
                 .or(() -> story.first(Copy.LedOn.class).map(this::ledOn))
-                .or(this::rivals)
+                
                 .or(() -> story.first(Copy.Unsaved.class).map(this::unsaved))
                 .or(this::restart)
                 .or(() -> story.first(Copy.ElectedWithout.class).map(this::failover))
@@ -77,14 +77,6 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
         return story.all(Step.Stated.class).map(Step.Stated::noted).filter(noted -> Roles.leads(noted.fact()));
     }
 
-    private Optional<String> rivals() {
-        return elections()
-                .flatMap(one -> elections()
-                        .filter(other -> other.fact().equals(one.fact()) && !other.node().equals(one.node()))
-                        .map(other -> say.names(List.of(one.node(), other.node())) + " both became "
-                                + role(one) + " in the same " + say.era() + faults.obstacle()))
-                .findFirst();
-    }
 
     private Optional<String> restart() {
         List<NodeId> nodes = story.all(Copy.Gone.class)
@@ -123,7 +115,7 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
                 .findFirst()
                 .map(then -> "the write was acknowledged when "
                         + (then.with().size() == 1 || !then.without().isEmpty() ? "only " : "")
-                        + say.names(then.with()) + " had it" + faults.obstacle());
+                        + say.names(then.with()) + " had it" + faults.loweredGuarantee().orElseGet(faults::obstacle));
     }
 
     private String tookOver(Copy.ElectedWithout without) {
@@ -175,7 +167,7 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
                         .flatMap(older -> Stream.ofNullable(older.from()))
                         .findFirst()
                         .map(from -> node + " stored an old copy from " + say.name(from) + " after the write")
-                        .orElseGet(() -> node + " did not have the write" + faults.obstacle())
+                        .orElseGet(() -> node + " did not have the write" + faults.loweredGuarantee().orElseGet(faults::obstacle))
                 + " and answered" + (from().isEmpty() ? " without it" : from());
     }
 

@@ -116,10 +116,7 @@ record VersionSummary(Notation say, Claims story, CopyFaultSummary faults) {
         } else if (story.all(Step.Stated.class).anyMatch(one -> one.noted().fact() instanceof Fact.Ring)) {
             return sets + " while the ring of replicas was changing";
         }
-        return sets + story.all(Path.Refused.class)
-                .filter(refused -> refused.by().equals(refused.to()) && refused.type().isEmpty())
-                .findFirst()
-                .map(refused -> " (" + say.names(refused.by()) + ": " + refused.why() + ")")
+        return sets + faults.loweredGuarantee()
                 .or(() -> faults.messages().map(clause -> ", and " + clause))
                 .orElse("");
     }

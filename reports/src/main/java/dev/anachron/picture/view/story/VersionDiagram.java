@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.spi.Fact;
+
 import java.util.Comparator;
 import java.util.stream.IntStream;
 import dev.anachron.report.Judged;
@@ -45,10 +47,10 @@ final class VersionDiagram {
 
     /** Lanes show better how one copy lagged behind another. */
     private static boolean needsVersions(Claim claim, Claims story) {
-        if (claim instanceof Copy.Confirmed) {
-            return story.has(Copy.Gone.class);
+        if (claim instanceof Copy.Made made) {
+            return made.noted().fact() instanceof Fact.Written && story.has(Copy.Gone.class);
         }
-        return claim instanceof Copy.OfVersions || claim instanceof Copy.Decided || claim instanceof Copy.Merged
+        return (claim instanceof Copy.OfVersions && !(claim instanceof Copy.Confirmed)) || claim instanceof Copy.Decided || claim instanceof Copy.Merged
                 || claim instanceof Copy.Unsaved || claim instanceof Copy.Executed || claim instanceof Copy.Believed;
     }
 

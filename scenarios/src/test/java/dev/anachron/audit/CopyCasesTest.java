@@ -1,0 +1,91 @@
+package dev.anachron.audit;
+
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.check.Verdict.Evidence;
+import java.nio.file.Files;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import java.util.List;
+import dev.anachron.explain.Narrator;
+import org.jspecify.annotations.Nullable;
+import dev.anachron.load.Overrides;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.run.Simulated;
+import dev.anachron.engine.Simulation;
+import dev.anachron.run.blame.StoryCauses;
+import dev.anachron.picture.view.story.StoryDiagram;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import dev.anachron.explain.Claim;
+import dev.anachron.load.Source;
+
+/** The stories of wrong reads, lost writes, duplicates and divergence are true, name the mechanism, and can be drawn. */
+@Tag("slow")
+class CopyCasesTest {
+
+    private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/copies");
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        paused-primary-read | linearizable     | n2's Replicate had reached it at 2.500 s                       | since it had no fencing               |
+        late-put            | belated-writes   | held back since 0.100 s & x=1 the timestamp 0.751 s            | held up for 651 ms                    | timestamp 0.751 s
+        gossip-retry-twice  | linearizable     | n1 executed a's add n=5. & answer from n1 to a & again, to n2  | n2 executed the same request again    | second time
+        retried-write       | linearizable     | n2 executed a's write x=1 again                                | retried                               | second time
+        nothing-saved       | durability       | saved nothing to its disk and sent nothing                     | n1 crashed without having saved       | crashed
+        last-arrival        | convergence      | n1 got b's write x=2 after & n2 got a's write x=1 after        | each kept the one that arrived last   | x = 2
+        drifting-primary    | durability       | the timestamp 1.551 s by its clock, which was 750 ms behind    | a's earlier write x=1                 | timestamp 2.001 s
+        skewed-lww          | linearizable     | gave ann's write & 1.505 s is greater than 1.205 s             | the clock of n1 was 500 ms ahead      | timestamp 1.505 s
+        gossip-clock        | durability       | a's write x=1 won                                              | the clock of n3 was 700 ms behind     | timestamp 0.801 s
+        own-count           | durability       | version number 2 is greater than 1                             | the greater version number            | version 2
+        pbft-two-liars      | linearizable     | Byzantine n3 and n4 & f+1 = 2 equal replies & 20 ms too late   | believes 2 equal replies              | Byzantine
+        order-reversed      | durability       | its disk did not have insert cart="milk"                       | when the power failed                 |
+        geo-ryw             | read-your-writes | from us to au took 400 ms                                      | au answered before it had the write   |
+        no-overlap          | linearizable     | before any other node had confirmed it                         | read quorum of 1 (n3) did not overlap | confirmed
+        half-written        | linearizable     | n2 looked only at its own copy, which had write x=2            | had reached only n1 and n2            | answered
+        nine-replicas       | linearizable     | had confirmed it                                               | did not overlap                       | confirmed
+        never-repaired      | convergence      | still disagreed about x                                        | nothing repaired                      | confirmed
+        lost-like           | durability       | replaced a's add n=1 by b's add n=2                            | on a copy without it                  | n = 2
+        hint-expires        | durability       | only as a hint & discarded its hint                            | only stand-ins had it                 | only a hint
+        forgotten-delete    | durability       | n3 still had a's write x=1                                     | forgot the deletion                   | forgotten
+        greatest-sum        | durability       | 3 and 5 gave 5                                                 | only the greater sum                  | add n=3
+        first-value         | convergence      | still disagreed about x                                        | kept the value that it had first      | x = 1
+        item-returns        | returned-items   | came back                                                      | forgets removals                      | answered
+        two-claims          | linearizable     | n3 did not have a's put-if-absent                              | without having the other one          |
+        lagging-failover    | durability       | from n1 to n2 and n3 were lost                                 | when only n1 had it                   |
+        slow-lease          | linearizable     | the clock of n1 was 770 ms behind                              | answered from its lease               |
+        """)
+    void aStory(String name, String subject, String steps, String cause, @Nullable String drawn) throws Exception {
+        Judged judged = judged(name);
+        Judged.Finding finding = judged.explained().stream().filter(one -> one.checker().equals(subject)).findFirst().orElseThrow();
+        List<Claim> story = judged.claims(finding);
+        Narrator narrator = new Narrator(judged.dossier());
+
+        assertThat(story)
+                .allMatch(claim -> Auditor.of(claim, finding, judged.dossier()).isTrue(claim))
+                .isSortedAccordingTo(Comparator.comparingLong(Claim::atNanos));
+        assertThat(narrator.sentences(story).stream().map(Evidence::text).collect(Collectors.joining("\n"))).contains(steps.split(" & "));
+        assertThat(narrator.outcome(story)).isPresent();
+        assertThat(narrator.cause(story).orElseThrow()).contains(cause);
+        if (drawn != null) {
+            StoryDiagram diagram = StoryDiagram.of(judged, story).orElseThrow();
+            for (Drawing drawing : List.of(diagram.wide(), diagram.narrow())) {
+                assertThat(drawing.omitted()).isEmpty();
+                assertThat(drawing.texts()).anyMatch(text -> text.words().contains(drawn));
+            }
+        }
+    }
+
+    private static Judged judged(String name) throws Exception {
+        Source source = new Source(name, Files.readString(CASES.resolve(name + ".yaml")));
+        Scenario scenario = ScenarioLoader.load(source, Overrides.NONE).scenario();
+        Scenario.Variant variant = scenario.variants().get(0);
+        return StoryCauses.of(Judgement.within(10_000, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()))));
+    }
+}
