@@ -221,6 +221,8 @@ public final class SubjectSelector {
         } else if (fact instanceof Fact.Lease lease && lease.change() == Fact.Lease.Change.GIVEN) {
             String what = lease.lock().equals(Command.Acquire.ELECTION) ? "the lead" : "the lock";
             does = lease.client().equals(noted.node()) ? "takes " + what : "gives " + what + " to " + lease.client().name();
+        } else if (fact instanceof Fact.SessionEnds end) {
+            does = "ends session " + end.session() + ":";
         } else if (fact instanceof Fact.Commit commit) {
             does = "has committed entry " + commit.index();
         } else if (fact instanceof Fact.Informed informed && informed.seen() != null) {

@@ -23,7 +23,7 @@ final class FaultLabels {
 
     /** Whether the fault stops a party. */
     static boolean stops(Film.Fault fault) {
-        return fault.type() == FaultType.PAUSE || fault.type() == FaultType.CRASH;
+        return fault.type() == FaultType.PAUSE || fault.type() == FaultType.CRASH || fault.type() == FaultType.POWER_CUT;
     }
 
     /** The state of a party that the fault stops. */

@@ -1,5 +1,8 @@
 package dev.anachron.picture.view.summary;
 
+
+import dev.anachron.explain.Claims;
+
 import dev.anachron.explain.CoordinationClaim;
 
 import dev.anachron.player.Film;
@@ -36,7 +39,11 @@ record KeyEvents(PictureSubject subject, List<Claim> claims, List<DrawnOperation
         List<Claim> claims = story.stream().filter(claim -> !subject.isTypical() && !isRemark(claim)).toList();
         Set<DrawnOperation> calls = new LinkedHashSet<>(records.calls(subject));
         claims.stream().flatMap(claim -> operations(records, claim)).forEach(one -> records.call(one.id()).ifPresent(calls::add));
-        if (calls.isEmpty() || (claims.isEmpty() && !subject.isTypical())) {
+        List<Noted> facts = Stream.concat(
+                        new Claims(claims).first(Step.Taken.class).map(Step.Taken::noted).stream(),
+                        claims.stream().flatMap(claim -> fact(claim).stream()))
+                .toList();
+        if (facts.isEmpty() && (calls.isEmpty() || (claims.isEmpty() && !subject.isTypical()))) {
             calls.addAll(withoutClaims(records, subject));
         }
         long untilNanos = Stream.of(
@@ -45,8 +52,9 @@ record KeyEvents(PictureSubject subject, List<Claim> claims, List<DrawnOperation
                         subject.feats().stream().map(PictureSubject.Feat::atNanos))
                 .flatMap(times -> times)
                 .reduce(0L, Math::max);
-        MessageCauses messages = new MessageCauses(records, trace, untilNanos);
-        claims.stream().flatMap(claim -> fact(claim).flatMap(messages::operation).stream()).forEach(calls::add);
+        // The last panel may also show the answer to its event.
+        MessageCauses messages = new MessageCauses(records, trace, untilNanos + Moment.LONG_NANOS);
+        facts.forEach(fact -> messages.operation(fact).ifPresent(calls::add));
         return new KeyEvents(subject, claims, calls.stream().sorted(Comparator.comparing(DrawnOperation::invokedNanos)).toList(), messages);
     }
 
@@ -73,9 +81,7 @@ record KeyEvents(PictureSubject subject, List<Claim> claims, List<DrawnOperation
 
     /** The fact of a claim that tells of an operation from the side of its node, such as the grant of a lock. */
     private static Optional<Noted> fact(Claim claim) {
-        if (claim instanceof Step.Taken taken) {
-            return Optional.of(taken.noted());
-        } else if (claim instanceof Step.Holder holder) {
+        if (claim instanceof Step.Holder holder) {
             return Optional.of(holder.noted());
         }
         return claim instanceof Step.Stated stated && !(stated.noted().fact() instanceof Fact.Role)
@@ -100,7 +106,11 @@ record KeyEvents(PictureSubject subject, List<Claim> claims, List<DrawnOperation
     }
 
     <C extends Claim> Stream<C> claims(Class<C> kind) {
-        return claims.stream().filter(kind::isInstance).map(kind::cast);
+        return new Claims(claims).all(kind);
+    }
+
+    boolean has(Class<? extends Claim> kind) {
+        return new Claims(claims).has(kind);
     }
 
     /** Whether there are moments to enlarge. */

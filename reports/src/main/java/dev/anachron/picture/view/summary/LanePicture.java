@@ -99,7 +99,7 @@ final class LanePicture {
         names(canvas, lanes, format.narrow());
         new MessageArrows(keyEvents, ofNodes, canvas, axis, lanes, enlarged, format.narrow())
                 .draw();
-        if (keyEvents.claims(Copy.Merged.class).findAny().isEmpty()) { // the arrow would cross the merge
+        if (!keyEvents.has(Copy.Merged.class)) { // the arrow would cross the merge
             order(canvas, axis, lanes, format);
         }
         for (int i = 0; i < panels.size(); i++) {

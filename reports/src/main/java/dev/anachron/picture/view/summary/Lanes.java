@@ -33,6 +33,11 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
 
     private static final double CLOSE = 0.88;
 
+    /** So few lines are further apart, which leaves room for the labels of arrows. */
+    private static final int FEW = 3;
+
+    private static final double APART = 1.3;
+
     static Lanes of(
             FilmRecords records,
             KeyEvents keyEvents, NodeMoments ofNodes, Predicate<Integer> shown,
@@ -40,7 +45,7 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
             double widest) {
         List<Integer> parties =
                 parties(records, keyEvents, ofNodes.parties).stream().filter(shown).toList();
-        double step = parties.size() > MANY ? widest * CLOSE : widest;
+        double step = parties.size() > MANY ? widest * CLOSE : parties.size() <= FEW ? widest * APART : widest;
         NetworkCut sides = NetworkCut.of(records, keyEvents, ofNodes, parties);
         Set<Integer> beyond = sides.beyond();
         List<Integer> near =

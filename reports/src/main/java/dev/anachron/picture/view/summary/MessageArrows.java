@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.spi.Request;
+
 
 import dev.anachron.picture.model.Box;
 
@@ -197,6 +199,9 @@ final class MessageArrows {
         boolean asks = message.from() == call.client();
         if (call.isTransaction()) {
             return ""; // its bar has all of it
+        }
+        if (asks && !(message.sent().message() instanceof Request) && message.sentNanos() > call.invokedNanos()) {
+            return ""; // a later step of a recipe
         }
         if (asks) {
             return call.read()

@@ -48,7 +48,7 @@ record MissingCopy(int party, Change change, long atNanos, boolean logged) {
 
     private static Optional<String> source(KeyEvents keyEvents) {
         return keyEvents.claims(Step.Answered.class)
-                .filter(answer -> keyEvents.claims(Copy.Behind.class).findAny().isEmpty())
+                .filter(answer -> !keyEvents.has(Copy.Behind.class))
                 .flatMap(answer -> Stream.ofNullable(answer.served()))
                 .filter(served -> !served.how().equals(Fact.Served.OWN_COPY))
                 .findFirst()

@@ -1,5 +1,12 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.base.OralMessage;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.stream.Stream;
+
+import dev.anachron.explain.GeneralsClaim;
+
 import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.base.NodeId;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -20,8 +27,8 @@ record NodeAction(NodeId party, int cause, String does) {
     static Optional<NodeAction> of(Claim claim) {
         if (claim instanceof CoordinationClaim.WrongRelease release) {
             return of(release.ended(), "takes a release with the wrong token");
-        } else if (claim instanceof CoordinationClaim.EndedEarly early) {
-            return of(early.end(), "ends a session too early");
+        } else if (claim instanceof GeneralsClaim.Passed passed && differ(passed)) {
+            return of(passed.general(), passed.heard() == null ? "gives different orders" : "passes on another order");
         } else if (claim instanceof CoordinationClaim.Fetched fetched) {
             return of(fetched.answer(), "fetches the value " + (fetched.watch() ? "with" : "without") + " a watch");
         } else if (claim instanceof CoordinationClaim.Connected connected) {
@@ -38,5 +45,12 @@ record NodeAction(NodeId party, int cause, String does) {
 
     private static Optional<NodeAction> of(NodeId party, String does) {
         return Optional.of(new NodeAction(party, TraceEvent.NO_INPUT, does));
+    }
+
+    private static boolean differ(GeneralsClaim.Passed passed) {
+        return Stream.concat(passed.orders().stream().map(Sent::message), Stream.ofNullable(passed.heard()).map(Delivered::message))
+                .map(order -> ((OralMessage) order).plan())
+                .distinct()
+                .count() > 1;
     }
 }

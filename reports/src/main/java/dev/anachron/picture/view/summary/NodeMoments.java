@@ -1,5 +1,9 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.player.Film;
+
+import dev.anachron.trace.FaultType;
+
 import dev.anachron.explain.Path;
 
 import java.util.ArrayList;
@@ -36,14 +40,13 @@ final class NodeMoments {
     NodeMoments(FilmRecords records, KeyEvents keyEvents) {
         this.records = records;
         this.keyEvents = keyEvents;
-        if (keyEvents.subject().feats().isEmpty()) {
-            keyEvents.claims(Step.Stated.class).forEach(stated -> addElection(stated.noted()));
-            addLoss();
-        }
+        keyEvents.claims(Step.Stated.class).forEach(stated -> addElection(stated.noted()));
+        addLoss();
         addFeats();
         keyEvents.claims().forEach(this::addAction);
         keyEvents.claims().forEach(this::addMessages);
         keyEvents.claims(Step.Processes.class).forEach(this::addStop);
+        records.film().faults().stream().filter(fault -> fault.type() == FaultType.POWER_CUT && keyEvents.tells(fault)).forEach(this::addPowerCut);
     }
 
     private void addFeats() {
@@ -82,8 +85,9 @@ final class NodeMoments {
 
     /** An election before the first operation matters only while an earlier leader goes on. */
     private boolean changesLeader(long atNanos) {
-        long firstNanos = keyEvents.calls().get(0).invokedNanos();
-        return records.film().reigns().stream()
+        long firstNanos = keyEvents.calls().isEmpty() ? 0 : keyEvents.calls().get(0).invokedNanos();
+        return keyEvents.subject().feats().stream().noneMatch(feat -> feat.atNanos() == atNanos)
+                && records.film().reigns().stream()
                 .anyMatch(reign -> reign.fromNanos() < atNanos && (atNanos > firstNanos || reign.toNanos() > firstNanos));
     }
 
@@ -99,7 +103,7 @@ final class NodeMoments {
             return;
         }
         String cry = keyEvents.subject().kind().cry();
-        if (loss.isEmpty() && !moments.isEmpty() && keyEvents.claims(Copy.ElectedWithout.class).findAny().isPresent()) {
+        if (loss.isEmpty() && !moments.isEmpty() && keyEvents.has(Copy.ElectedWithout.class)) {
             loss = Optional.of(moments.remove(moments.size() - 1));
         }
         long endNanos = records.film().endNanos();
@@ -159,6 +163,11 @@ final class NodeMoments {
         if (!does.isEmpty()) {
             moments.add(new Moment(stop.atNanos(), stop.atNanos(), Weight.EXTRA, names(stop.nodes()) + does, ""));
         }
+    }
+
+    private void addPowerCut(Film.Fault cut) {
+        parties.addAll(cut.parties());
+        moments.add(new Moment(cut.atNanos(), cut.atNanos(), Weight.MESSAGE, FaultLabels.name(records.film(), cut), ""));
     }
 
     /** A party that a caption names needs a lane. */

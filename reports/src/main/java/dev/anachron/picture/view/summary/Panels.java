@@ -110,7 +110,7 @@ final class Panels {
         Optional<Long> retry = keyEvents.messages().lastAttempt(call).map(DrawnMessage::sentNanos).filter(sent -> to - sent <= Moment.LONG_NANOS);
         Moment end = new Moment(retry.orElse(to - answer), to, call.ok() || wrong ? weight : Weight.EXTRA, captions.of(call), captions.place(call), cry, who);
         long request = flightNanos(keyEvents.messages().requests(call).stream().findFirst());
-        Moment start = new Moment(from, from + request + NEAR, Weight.STEP, captions.asking(call), "");
+        Moment start = new Moment(from, from + request + NEAR, wrong ? Weight.DECISION : Weight.STEP, captions.asking(call), "");
         if (weight != Weight.PROOF && keyEvents.wrong().filter(one -> one.returnedNanos() < to).isPresent()) {
             return List.of(start);
         }

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.explain.CoordinationClaim;
+
 
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
@@ -67,6 +69,8 @@ public record PictureSubject(
             if (kind == Kind.OLD && claim instanceof Conclusion.Stale stale && stale.operation().isRead()) {
                 Operation write = stale.change().operation();
                 return write == null ? this : new PictureSubject(kind, stale.operation().id(), write.id(), sinceNanos, extent);
+            } else if (claim instanceof CoordinationClaim.OldCopy old) {
+                return new PictureSubject(Kind.OLD, old.operation().id(), old.write().id(), sinceNanos, extent);
             }
         }
         return this;

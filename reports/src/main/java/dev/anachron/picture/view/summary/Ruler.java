@@ -17,7 +17,7 @@ import java.util.List;
 /** Draws on an axis that has the whole run. */
 record Ruler(Canvas canvas, Film film, double left, double right) {
     /** The greatest distance of a name from its fault. */
-    private static final double NAME_REACH = 160;
+    private static final double NAME_REACH = 320;
 
     static final double FAULT_Y = 18;
 

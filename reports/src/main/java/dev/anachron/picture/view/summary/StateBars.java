@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.explain.CoordinationClaim;
+
 
 import dev.anachron.explain.Step;
 
@@ -310,7 +311,11 @@ final class StateBars {
             }
         }
         if (records.isClient(party)) {
-            return new State(holds(party, at), "", true);
+            return keyEvents.claims(CoordinationClaim.OldCopy.class)
+                    .filter(old -> old.operation().client().name().equals(records.name(party)) && axis.panel(old.atNanos()) == axis.panel(at))
+                    .findFirst()
+                    .map(old -> new State(Standing.HAS, old.operation().value().text() + " in its own copy", false))
+                    .orElse(new State(holds(party, at), "", true));
         }
         if (!value.isEmpty()) {
             return new State(missing(party).isPresent() || asked(party, at) ? Standing.HAS : Standing.NONE, value, false);
@@ -430,7 +435,7 @@ final class StateBars {
                     List.of(
                             lock ? "believes it has the lock" : "believes it leads",
                             lock ? "lock is over" : "");
-                default -> List.of(TitleWords.joined(state.lack(), "; ", late), state.lack());
+                default -> List.of(late.isEmpty() ? state.lack() : late, state.lack());
             };
         }
         String has = "has " + value;

@@ -1,0 +1,124 @@
+package dev.anachron.cli;
+
+import java.util.Comparator;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.anachron.load.InvalidScenarioException;
+import java.util.List;
+import java.util.Objects;
+import dev.anachron.picture.view.summary.Paints;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.picture.render.Svg;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import dev.anachron.store.TraceStores;
+import java.util.function.UnaryOperator;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
+
+import dev.anachron.page.PageView;
+import dev.anachron.page.FirstPicture;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Text;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.load.Source;
+import dev.anachron.load.Overrides;
+import dev.anachron.run.Runs;
+import dev.anachron.run.Progress;
+import dev.anachron.library.Library;
+
+/** The lanes of the first screen show the claims of the story. */
+class LanesTest {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            geo-ryw           | copy of "hello" takes 400 ms | mia writes "hello" at us; mia reads nothing from au: old!; au gets the copy of "hello" after 400 ms
+            held-copy         | copy of 2 is held for 600 ms | ann writes 2 at n1; bob reads 1 from n3: old!; n3 gets the copy of 2 after 600 ms
+            cut-link          | copy of 2 is lost            | ann writes 2 at n1; ann reads nothing from n3: old!
+            lost-invalidation | Invalidate is lost           | editor writes 12 at origin; reader reads 10 from edge: old!
+            """)
+    void theMissingCopyIsNamed(String scenario, String label, String captions) throws Exception {
+        Drawing picture = picture(source(scenario));
+
+        assertThat(picture.description()).isEqualTo(captions);
+        assertThat(picture.texts()).extracting(Text::words).contains(label);
+        assertThat(picture.omitted()).isEmpty();
+    }
+
+    @Test
+    void theLaneOfTheLateNodeIsFilledAndABystanderHasNone() throws Exception {
+        assertThat(picture(source("geo-ryw")).texts()).extracting(Text::words).contains("lacks \"hello\"").doesNotContain("eu");
+    }
+
+    @Test
+    void aClientThatReachesAllIsBesideTheNodeThatItAsks() throws Exception {
+        assertThat(names(picture(source("cut-follower")))).containsSubsequence("bob", "n9", "network cut", "n1", "ann");
+    }
+
+    @Test
+    void noCutIsDrawnAcrossHealthyLinks() throws Exception {
+        assertThat(names(picture(source("cut-link")))).contains("n1", "n2", "n3").doesNotContain("network cut");
+    }
+
+    @Test
+    void aSlideHasEveryMarkAndTextWithoutAStyleSheet() throws Exception {
+        PageView page = page(source("cut-follower"));
+        Drawing picture = page.shown().glance().drawing();
+        String slide = Svg.file(FirstPicture.slide(page).drawing(), "why");
+
+        for (Mark mark : picture.marks()) {
+            assertThat(Paints.of(picture.with(List.of(mark), List.of())).marks()).as("%s", mark).isNotEmpty();
+        }
+        assertThat(slide).contains(">copy of 2 is lost<", ">old!<").doesNotContain("var(", "class=\"b");
+        assertThat(LabelJudge.problems("slide", slide)).isEmpty();
+    }
+
+    @Tag("slow")
+    @Test
+    void aStoredResultGivesTheSameSlide(@TempDir Path folder) throws IOException {
+        String file = Files.writeString(folder.resolve("geo-ryw.yaml"), source("geo-ryw").text()).toString();
+        Path result = folder.resolve("result");
+        Path slide = result.resolve("charts/why.png");
+        Ran.of("run", file, "--charts", "why", "--out", result.toString());
+        byte[] first = Files.readAllBytes(slide);
+        Files.delete(slide);
+
+        Ran ran = Ran.of("report", result.toString(), "--charts", "why", "--svg");
+
+        assertThat(ran.code()).as(ran.err()).isZero();
+        assertThat(slide).hasBinaryContent(first);
+        assertThat(result.resolve("charts/why.svg")).content().contains("takes 400 ms");
+    }
+
+    /** The texts at the left edge, from top to bottom. */
+    private static List<String> names(Drawing picture) {
+        return picture.texts().stream()
+                .filter(text -> text.box().x() < 20)
+                .sorted(Comparator.comparingDouble(text -> text.at().y()))
+                .map(Text::words)
+                .toList();
+    }
+
+    private static Drawing picture(Source source) throws InvalidScenarioException {
+        return page(source).shown().glance().drawing();
+    }
+
+    private static PageView page(Source source) throws InvalidScenarioException {
+        try (TraceStores stores = TraceStores.temporary()) {
+            return PageView.of(
+                    Runs.shown(Runs.report(ScenarioLoader.load(source, Overrides.NONE).scenario(), Runs.Simulator.keeping(stores), Progress.NONE, UnaryOperator.identity(), new Runs.Maker("0.1.0", "anachron run"))),
+                    film -> "");
+        }
+    }
+
+    private static Source source(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(LanesTest.class.getResourceAsStream("lanes/" + name + ".yaml"))) {
+            return new Source(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
+}
