@@ -31,7 +31,7 @@ import dev.anachron.load.Source;
 import dev.anachron.load.Overrides;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Progress;
-import dev.anachron.library.Library;
+
 
 /** The lanes of the first screen show the claims of the story. */
 class LanesTest {
@@ -104,11 +104,11 @@ class LanesTest {
                 .toList();
     }
 
-    private static Drawing picture(Source source) throws InvalidScenarioException {
+    private static Drawing picture(Source source) throws InvalidScenarioException, IOException {
         return page(source).shown().glance().drawing();
     }
 
-    private static PageView page(Source source) throws InvalidScenarioException {
+    private static PageView page(Source source) throws InvalidScenarioException, IOException {
         try (TraceStores stores = TraceStores.temporary()) {
             return PageView.of(
                     Runs.shown(Runs.report(ScenarioLoader.load(source, Overrides.NONE).scenario(), Runs.Simulator.keeping(stores), Progress.NONE, UnaryOperator.identity(), new Runs.Maker("0.1.0", "anachron run"))),

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.explain.ConsensusClaim;
+
 import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.base.OralMessage;
 
@@ -49,6 +51,9 @@ record NamedMessages(KeyEvents keyEvents) {
         } else if (claim instanceof Step.Outdated outdated) {
             return delivery(outdated.message())
                     .map(message -> new Named(message, "outdated " + message.type(), takes(message)));
+        } else if (claim instanceof ConsensusClaim.Miscounted miscounted) {
+            return delivery(miscounted.reply()).map(message -> new Named(message, name(message), "is wrongly counted"));
+        
         } else if (claim instanceof Copy.Merged merged) {
             return delivery(merged.message())
                     .map(message -> new Named(message, "copy with " + Captions.brief(merged.item().text()), ""));
