@@ -96,7 +96,9 @@ public final class Steps {
      * is about is left out, since the story has it.
      */
     public static List<Told> among(List<Told> story, Judged judged) {
-        if (story.isEmpty() ? !captioned(judged) : captions(judged).isEmpty()) {
+        // The story of a violation has the steps of the chronicle that matter; the others would follow its conclusion.
+        List<Evidence> chronicle = story.isEmpty() || judged.mostTelling().isEmpty() ? judged.chronicle() : List.of();
+        if (chronicle.isEmpty() && captions(judged).isEmpty()) {
             return story;
         }
         Set<Integer> known = story.stream()
@@ -104,8 +106,12 @@ public final class Steps {
                 .filter(operation -> operation >= 0)
                 .collect(Collectors.toSet());
         List<Told> all = new ArrayList<>();
-        // A story has the steps of the chronicle that matter, and the others would go on after its conclusion.
-        for (Told step : story.isEmpty() ? of(judged) : of(judged, List.of())) {
+        for (Told step : of(judged, chronicle)) {
+            if (story.stream()
+                    .anyMatch(told ->
+                            told.atNanos() == step.atNanos() && told.text().equals(step.text()))) {
+                continue; // a fault may be part of both
+            }
             if (!known.contains(step.operation())) {
                 all.add(step);
             } else if (!step.caption().isEmpty()) {

@@ -19,6 +19,6 @@ record EmptyReadSummary(Notation say) implements Summary {
                 .map(belated -> " after " + say.own(belated.operation()) + " came late and replaced a newer write")
                 .orElse("");
         return story.first(Conclusion.Empty.class)
-                .map(empty -> new FaultSummary(say).before(say.name(empty.deletion().client()) + " deleted it" + late, story));
+                .map(empty -> new FaultSummary(say).appendedTo(say.name(empty.deletion().client()) + " deleted it" + late, story));
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import java.util.function.Function;
+
 import dev.anachron.base.Enumerations;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.stream.Stream;
 /** Names the faults that other runs have confirmed as the cause of a story. */
 record FaultSummary(Notation say) implements Summary {
     private static final int FAULTS_AT_MOST = 3;
+    private static final int LETTERS_AT_MOST = 70;
 
     @Override
     public Optional<String> outcome(List<Claim> story) {
@@ -23,14 +26,27 @@ record FaultSummary(Notation say) implements Summary {
         return Optional.of(faults(story)).filter(faults -> !faults.isEmpty()).map(Enumerations::all);
     }
 
-    /** The faults, and then a clause about what they led to. */
-    String before(String mechanism, Claims story) {
-        return cause(story.list()).map(faults -> faults + ", and " + mechanism).orElse(mechanism);
+
+    /** A clause about a mechanism, with the faults that led to it: by their labels, or by their kinds if those are long. */
+    String appendedTo(String mechanism, Claims story) {
+        List<String> labels = names(story, strike -> strike.description().label());
+        List<String> names = String.join("", labels).length() > LETTERS_AT_MOST ? names(story, strike -> strike.description().type().noun()) : labels;
+        return names.isEmpty() ? mechanism : mechanism + (labels.size() == 1 ? " (fault: " : " (faults: ") + Enumerations.first(FAULTS_AT_MOST, names) + ")";
+    }
+
+    private List<String> names(Claims story, Function<FaultChanged, String> name) {
+        return way(story)
+                .flatMap(way -> Stream.concat(way.clocks().stream().map(node -> "wrong clock of " + say.name(node)), way.faults().stream().map(name)))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<Conclusion.Cause.Way> way(Claims story) {
+        return story.all(Conclusion.Cause.class).flatMap(cause -> cause.ways().stream().limit(1));
     }
 
     private List<String> faults(Claims story) {
-        List<String> all = story.all(Conclusion.Cause.class)
-                .flatMap(cause -> cause.ways().stream().limit(1))
+        List<String> all = way(story)
                 .flatMap(way -> Stream.concat(
                         way.clocks().stream().map(node -> "the clock of " + say.name(node) + " was wrong"),
                         way.faults().stream().map(this::clause)))

@@ -31,7 +31,7 @@ record GeneralsSummary(Notation say) implements Summary {
             String treason = traitors.isEmpty()
                     ? ""
                     : traitors.size() + " of the " + (voices(first) + 1) + " generals (" + say.names(traitors) + ") altered or withheld orders, and ";
-            return new FaultSummary(say).before(treason + (first.deeper() && 3 * traitors.size() > voices(first) ? "oral messages work only if fewer than a third do so" : mistake(decisions)), story);
+            return new FaultSummary(say).appendedTo(treason + (first.deeper() && 3 * traitors.size() > voices(first) ? "oral messages work only if fewer than a third do so" : mistake(decisions)), story);
         });
     }
 

@@ -40,7 +40,7 @@ record LockSummary(Notation say) implements Summary {
                 .map(two -> "the restarted lock service had forgotten that " + new CoordinationSentences(say).holder(two.given()) + " held the lock")
                 .or(() -> story.first(Step.SentUnderLock.class)
                         .map(sent -> Stream.concat(loss(sent, story).stream(), storage(story).stream()).collect(Collectors.joining("; "))))
-                .map(mechanism -> new FaultSummary(say).before(mechanism, story));
+                .map(mechanism -> new FaultSummary(say).appendedTo(mechanism, story));
     }
 
     /** How the writer lost its lock. */

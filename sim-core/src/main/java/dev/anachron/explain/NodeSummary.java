@@ -45,6 +45,6 @@ record NodeSummary(Notation say) implements Summary {
                 .or(() -> story.first(NodeClaim.Refusal.class).map(words::refusal))
                 .or(() -> story.first(NodeClaim.Lagging.class).flatMap(lagging -> story.first(Path.Messages.class)).map(lost -> new PathSentences(say).clauses(List.of(lost))))
                 .or(() -> story.first(NodeClaim.Traffic.class).map(words::traffic))
-                .map(mechanism -> new FaultSummary(say).before(mechanism, story));
+                .map(mechanism -> new FaultSummary(say).appendedTo(mechanism, story));
     }
 }

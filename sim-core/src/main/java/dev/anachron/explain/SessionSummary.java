@@ -44,7 +44,7 @@ record SessionSummary(Notation say) implements Summary {
                 .or(() -> story.first(CoordinationClaim.Unlisted.class)
                         .map(one -> say.name(one.client()) + " took over as soon as its watch fired, without checking that it was first in the queue"))
                 .or(() -> wentBack(story).map(later -> say.name(later.server()) + " served " + say.name(later.noted().node()) + " although it was behind the state that this client had seen"))
-                .map(mechanism -> new FaultSummary(say).before(mechanism, story));
+                .map(mechanism -> new FaultSummary(say).appendedTo(mechanism, story));
     }
 
     private Optional<String> watched(CoordinationClaim.Herd herd, Claims story) {
