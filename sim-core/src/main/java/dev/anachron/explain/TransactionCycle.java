@@ -53,19 +53,22 @@ return List.of();
 }
 
 private static Optional<Edge> edge(TransactionAttempt from, TransactionAttempt to) {
-return from.operation.id() == to.operation.id() ? Optional.empty()
-: seen(from, to).or(() -> overwritten(from, to)).or(() -> earlier(from, to)).or(() -> missed(from, to));
+if (from.operation.id() == to.operation.id()) { return Optional.empty(); }
+// A cycle is easiest to follow if both directions concern the same write.
+Optional<JournalEntry> missedBack = missed(to, from).map(Edge::to);
+return Stream.concat(seen(from, to), overwritten(from, to)).min(Comparator.comparing(edge -> !missedBack.equals(Optional.of(edge.from()))))
+.or(() -> earlier(from, to)).or(() -> missed(from, to));
 }
 
-private static Optional<Edge> seen(TransactionAttempt writer, TransactionAttempt reader) {
+private static Stream<Edge> seen(TransactionAttempt writer, TransactionAttempt reader) {
 return lastWrites(writer).flatMap(write -> reader.entries.stream()
 .filter(entry -> entry.read(key(write)).filter(read -> read.writer().equals(write.write().orElseThrow().writer())).isPresent())
-.map(read -> new Edge(Dependency.Kind.SEEN, write, read))).findFirst();
+.map(read -> new Edge(Dependency.Kind.SEEN, write, read)));
 }
 
-private static Optional<Edge> overwritten(TransactionAttempt first, TransactionAttempt second) {
+private static Stream<Edge> overwritten(TransactionAttempt first, TransactionAttempt second) {
 return lastWrites(first).filter(write -> first.version(key(write)) < second.version(key(write)))
-.flatMap(write -> second.lastWrite(key(write)).stream().map(later -> new Edge(Dependency.Kind.OVERWRITTEN, write, later))).findFirst();
+.flatMap(write -> second.lastWrite(key(write)).stream().map(later -> new Edge(Dependency.Kind.OVERWRITTEN, write, later)));
 }
 
 /** A read of an object that the reader also writes says most: it is the read of a lost update. */

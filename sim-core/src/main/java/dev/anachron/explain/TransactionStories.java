@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.spi.internal.TransactionStep.Executed;
+
 import java.util.ArrayList;
 import dev.anachron.check.txn.Balances;
 import dev.anachron.check.Checkers;
@@ -62,6 +64,7 @@ BlockingStory blocking = new BlockingStory(steps);
 blocking.longest(steps.index.all()).ifPresent(blocking::tell);
 steps.index.all().filter(one -> one.first(Inquired.class).isPresent() || (run.history().operations().size() == 1 && one.all(Voted.class).count() > 1))
 .limit(1).forEach(one -> LostCommitStory.tellCommit(one, steps));
+steps.offer(steps.index.all().flatMap(one -> Stream.concat(one.all(Executed.class), one.commit().stream())));
 steps.index.all().forEach(one -> steps.offer(Stream.of(one.all(Snapshot.class), AbortStory.statements(one), one.all(CommitWait.class), one.commit().stream()).flatMap(some -> some)));
 }
 return steps.end();
@@ -79,15 +82,15 @@ private static void tellAnomaly(String subject, Verdict verdict, TransactionStep
 List<Operation> blamed = Proofs.operations(verdict, steps.run.history());
 if (blamed.isEmpty() || !blamed.stream().allMatch(one -> steps.index.covers(one.returnedNanos()))) { return; }
 if (subject.equals(Checkers.DURABILITY.name())) { blamed = blamed.subList(0, 1);
-} else if (subject.equals(Balances.COVERED)) { blamed = Stream.concat(overdrawer(blamed.get(0), steps.index), blamed.stream()).toList(); }
+} else if (subject.equals(Balances.COVERED)) { blamed = overdrawer(steps).map(List::of).orElse(blamed); }
 new AnomalyStory(steps).tell(blamed);
 }
 
-/** The transfer that took too much from an account that an audit read. */
-private static Stream<Operation> overdrawer(Operation audit, TransactionIndex index) {
-return index.attempts(audit).flatMap(one -> one.entries.stream()).flatMap(entry -> entry.actions().stream())
-.filter(seen -> seen.value() instanceof Value.Int balance && balance.number() < 0)
-.flatMap(seen -> index.writer(seen.writer())).limit(1).map(one -> one.operation);
+/** The first transfer that took too much from an account. */
+private static Optional<Operation> overdrawer(TransactionSteps steps) {
+return steps.run.trace().journal().stream()
+.filter(entry -> entry.write().filter(write -> write.value() instanceof Value.Int balance && balance.number() < 0).isPresent())
+.map(steps.index::attempt).filter(TransactionAttempt::committed).map(one -> one.operation).findFirst();
 }
 
 /** Money vanishes with half a commit, or with a lost update. */

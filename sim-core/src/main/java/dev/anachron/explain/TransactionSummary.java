@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Action;
+
 import dev.anachron.explain.TransactionClaim.Undelivered;
 
 import dev.anachron.base.SimTime;
@@ -65,18 +67,19 @@ return last(story, SkewedSnapshot.class).map(words::clocks)
 private String anomaly(NoSerialOrder order) {
 List<Dependency> cycle = order.cycle();
 Dependency miss = cycle.stream().filter(edge -> edge.kind() == Dependency.Kind.MISSED).findFirst().orElse(null);
+String members = Enumerations.all(cycle.stream().map(Dependency::from).sorted(Comparator.comparingInt(one -> one.who().number())).map(steps::who).toList());
 if (cycle.size() > 2 || miss == null) {
-return Enumerations.all(cycle.stream().map(Dependency::from).sorted(Comparator.comparingInt(one -> one.who().number())).map(steps::who).toList()) + " committed with results that fit no serial order";
+return members + " committed with results that fit no serial order";
 }
 Dependency back = cycle.get(1 - cycle.indexOf(miss));
 String reader = steps.who(miss.from());
 String write = JournalSentences.write(miss.to());
 return switch (back.kind()) {
-case MISSED -> reader + " and " + steps.who(miss.to()) + " both committed, although each had missed the other's write";
+case MISSED -> members + " both committed, although each had missed the other's write";
 case EARLIER -> reader + " missed " + write + ", which was committed before it began";
 case SEEN -> back.from().equals(miss.to()) ? reader + " looked for " + TransactionCycle.key(miss.to().entry()) + " twice, and saw " + write + " only once"
 : reader + " saw " + JournalSentences.write(back.from()) + " but missed " + write;
-case OVERWRITTEN -> back.from().equals(miss.to()) ? reader + " overwrote " + write + " without having seen it"
+case OVERWRITTEN -> back.from().equals(miss.to()) && (back.to().equals(miss.from()) || back.to().entry().actions().get(0).kind() == Action.Kind.WRITE) ? reader + " overwrote " + write + " without having seen it"
 : reader + " missed " + write + ", and yet wrote " + TransactionCycle.key(back.to().entry()) + " after it";
 };
 }

@@ -15,7 +15,8 @@ import java.util.List;
 final class Reasons {
     private final NodeId self;
     private final NodeId oracle;
-    private final long patienceNanos;
+    private final boolean asksOracle;
+private final long patienceNanos;
 
     /** Every transaction may give it, so it is made once. */
     private final Described timestamp = to -> to.value(timestamp());
@@ -23,6 +24,7 @@ final class Reasons {
     Reasons(NodeContext context, Oracle oracle) {
         this.self = context.self();
         this.oracle = oracle.node();
+this.asksOracle = !oracle.isHere();
         this.patienceNanos = context.settings().duration("lock-timeout");
     }
 
@@ -71,7 +73,7 @@ Steps.aborted(one, TransactionStep.Ground.MAJORITY, out);
     }
 
     void abortsLate(Running one, Outbox out) {
-Steps.aborted(one, TransactionStep.Ground.TIME_OUT, out);
+Steps.timedOut(one, self, asksOracle ? List.of(oracle) : List.of(), out);
         out.refuses(
                 one.ticket.client(),
                 to -> to.value("it aborted the transaction after waiting "

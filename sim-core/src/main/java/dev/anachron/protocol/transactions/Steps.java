@@ -1,5 +1,7 @@
 package dev.anachron.protocol.transactions;
 
+import dev.anachron.base.NodeId;
+
 import dev.anachron.base.Action;
 import dev.anachron.spi.internal.AttemptId;
 import java.util.Collection;
@@ -96,5 +98,12 @@ add(one.ticket, new Aborted(Ground.CHANGED, first.key(), first.by(), List.of()),
 add(one.ticket, new Aborted(Ground.DANGEROUS, "", dangerous.missed(), List.of()), out);
 } else if (why instanceof Reason.Deadlock) { aborted(one, Ground.DEADLOCK, out);
 } else { aborted(one, why instanceof Reason.Late ? Ground.LOCKED : Ground.FORGOTTEN, out); }
+}
+
+/** The timer of a shard may also end between two statements, when no answer is due. */
+static void timedOut(Running one, NodeId self, List<NodeId> remoteOracle, Outbox out) {
+List<NodeId> awaited = one.awaited.isEmpty() && (one.prepares || one.snapshot == Branch.NO_SNAPSHOT) ? remoteOracle : List.copyOf(one.awaited);
+String lock = !one.prepares && awaited.equals(List.of(self)) ? one.program.get(one.next - 1).target() : "";
+add(one.ticket, new Aborted(Ground.TIME_OUT, lock, "", awaited), out);
 }
 }

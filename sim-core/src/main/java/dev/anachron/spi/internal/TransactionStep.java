@@ -103,7 +103,7 @@ record Abandoned(NodeId coordinator) implements TransactionStep {}
 /**
  * The coordinator aborted the attempt.
  *
- * @param key the object that was changed; otherwise empty
+ * @param key the object that was changed, or for whose lock the coordinator itself waited; otherwise empty
  * @param writer the other transaction of a conflict, as in {@link Action#writer}; otherwise empty
  * @param awaited the nodes or shards that had not answered
  */
