@@ -26,6 +26,15 @@ final class DeflateBlocks {
         16, 17, 18, 0, 8, 7, 9, 6, 10, 5, 11, 4, 12, 3, 13, 2, 14, 1, 15
     };
 
+    /** The logarithm of each byte, since only Java's optimising compiler counts leading zeros fast. */
+    private static final byte[] LOG2 = new byte[256];
+
+    static {
+        for (int i = 2; i < LOG2.length; i++) {
+            LOG2[i] = (byte) (LOG2[i / 2] + 1);
+        }
+    }
+
     private final Bits bits = new Bits();
     /**
      * For each symbol, the byte of a literal; or three of them and the sign bit; or for a match, from the lowest bit on: its distance
@@ -108,13 +117,13 @@ final class DeflateBlocks {
         int code = lengthCode(length);
         int more = length - 3;
         int extra =
-                more >= 8 && length < LONGEST_MATCH ? 29 - Integer.numberOfLeadingZeros(more) : 0;
+                more >= 8 && length < LONGEST_MATCH ? LOG2[more] - 2 : 0;
         int lengthBits = literal.length(code) + extra;
         int lengthValue =
                 literal.code(code) | ((more & ((1 << extra) - 1)) << literal.length(code));
         int back = symbol & 0xFFFF;
         code = distanceCode(back);
-        extra = back >= 4 ? 30 - Integer.numberOfLeadingZeros(back) : 0;
+        extra = back >= 4 ? (code >> 1) - 1 : 0;
         int backBits = distance.length(code) + extra;
         int backValue =
                 distance.code(code) | ((back & ((1 << extra) - 1)) << distance.length(code));
@@ -133,7 +142,7 @@ final class DeflateBlocks {
         if (more < 8) {
             return LENGTHS + more;
         }
-        int power = 31 - Integer.numberOfLeadingZeros(more);
+        int power = LOG2[more];
         return LENGTHS + 4 * (power - 1) + (more >> (power - 2) & 3);
     }
 
@@ -142,7 +151,7 @@ final class DeflateBlocks {
         if (back < 4) {
             return back;
         }
-        int power = 31 - Integer.numberOfLeadingZeros(back);
+        int power = back < LOG2.length ? LOG2[back] : Byte.SIZE + LOG2[back >> Byte.SIZE];
         return 2 * power + (back >> (power - 1) & 1);
     }
 
