@@ -1,5 +1,9 @@
 package dev.anachron.audit;
 
+import dev.anachron.explain.ConsensusClaim.PassedOver;
+
+import dev.anachron.explain.ConsensusClaim.Misplaced;
+
 import dev.anachron.trace.BrokenRule;
 import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -62,6 +66,10 @@ record ConsensusAuditor(Auditor auditor) {
             return votes.isTrue(one);
         } else if (claim instanceof SameBallot one) {
             return votes.isTrue(one);
+        } else if (claim instanceof PassedOver one) {
+            return votes.isTrue(one);
+        } else if (claim instanceof Misplaced one) {
+            return logs.isTrue(one);
         } else if (claim instanceof Committed one) {
             return logs.isTrue(one);
         } else if (claim instanceof Members one) {

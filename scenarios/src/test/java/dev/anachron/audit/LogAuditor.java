@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import dev.anachron.explain.ConsensusClaim.Misplaced;
+
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.spi.Fact;
 import dev.anachron.base.MemberList;
@@ -122,5 +124,10 @@ record LogAuditor(ConsensusAuditor trace) {
         }
         return claim.first().fact() instanceof Fact.Apply one && claim.second().fact() instanceof Fact.Apply other
                 && one.entry().position() == other.entry().position() && !(one.entry().equals(other.entry()) && one.content().equals(other.content()));
+    }
+
+    boolean isTrue(Misplaced claim) {
+        return trace.caused(claim.message(), claim.noted()) && claim.noted().fact() instanceof Fact.Append append && append.entry().position() != claim.index()
+                && ConsensusAuditor.says(claim.message().message(), new Version(append.entry().epoch(), claim.index()) + " " + append.content().text());
     }
 }

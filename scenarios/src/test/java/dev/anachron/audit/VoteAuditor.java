@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import dev.anachron.explain.ConsensusClaim.PassedOver;
+
 import dev.anachron.trace.Reason;
 
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -67,7 +69,19 @@ record VoteAuditor(ConsensusAuditor trace) {
         Version theirs = claim.candidates();
         return claim.noted().fact() instanceof Fact.Voted vote
                 && endsWith(trace.book(claim.noted(), claim.noted().node()), own) && endsWith(trace.book(claim.noted(), vote.candidate()), theirs)
-                && (theirs.epoch() == own.epoch() ? theirs.position() < own.position() : theirs.epoch() < own.epoch());
+                && isBehind(theirs, own);
+    }
+
+    private static boolean isBehind(Version one, Version other) {
+        return one.epoch() == other.epoch() ? one.position() < other.position() : one.epoch() < other.epoch();
+    }
+
+    boolean isTrue(PassedOver claim) {
+        Noted noted = claim.noted();
+        Fact.Voted vote = vote(claim.vote());
+        return noted.fact() instanceof Fact.Role role && role.leads() && vote != null && vote.epoch() == role.epoch()
+                && trace.before(noted, Noted.class).anyMatch(claim.vote()::equals) && isBehind(claim.own(), claim.voters())
+                && endsWith(trace.book(noted, noted.node()), claim.own()) && endsWith(trace.book(noted, claim.vote().node()), claim.voters());
     }
 
     private static boolean endsWith(Ledger.Book book, Version last) {

@@ -92,6 +92,12 @@ public sealed interface ConsensusClaim extends Claim {
     /** Because of a message, a node executed an entry or appended behind it, although the sender did not have that entry. */
     record Kept(long atNanos, Noted noted, Fact.Append entry, Delivered message) implements ConsensusClaim, Decision {}
 
+    /** A node appended an entry at another index than the one that it had in the message. */
+    record Misplaced(long atNanos, Noted noted, Delivered message, long index) implements ConsensusClaim, Decision {}
+
+    /** A node began to lead, although another one that had voted or stood in that epoch had a log with a later last entry. */
+    record PassedOver(long atNanos, Noted noted, Noted vote, Version own, Version voters) implements ConsensusClaim, Decision {}
+
     /** A node that had executed its log up to this index executed another entry than the next, or installed an older snapshot. */
     record OutOfOrder(long atNanos, Noted noted, long applied) implements ConsensusClaim, Decision {}
 

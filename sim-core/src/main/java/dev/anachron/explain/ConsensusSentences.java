@@ -1,5 +1,9 @@
 package dev.anachron.explain;
 
+import dev.anachron.explain.ConsensusClaim.PassedOver;
+
+import dev.anachron.explain.ConsensusClaim.Misplaced;
+
 import dev.anachron.base.Counts;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.Described;
@@ -70,6 +74,8 @@ record ConsensusSentences(Notation say) {
             words = " voted for " + candidate(noted) + " in " + era(NodeFacts.epoch(noted)) + ", although it had voted for " + candidate(twice.first()) + " in that " + say.era() + (twice.restarted() ? " before its restart" : "");
         } else if (claim instanceof VotedForOlderLog vote) {
             words = " voted for " + candidate(noted) + ", whose log was behind its own: it " + (vote.candidates().equals(Version.NONE) ? "was empty" : "ended with " + say.entry(vote.candidates())) + ", and its own ended with " + say.entry(vote.own());
+        } else if (claim instanceof PassedOver over) {
+            words = " was chosen to lead with a log up to index " + over.own().position() + " of " + era(over.own().epoch()) + ", although the voter " + say.name(over.vote().node()) + " had a newer one, up to index " + over.voters().position() + " of " + era(over.voters().epoch());
         } else if (claim instanceof Miscounted wrong) {
             words = miscounted(wrong) + (wrong.flaw() == Miscounted.Flaw.OLD ? ", sent at " + SimTime.moment(wrong.askedNanos()) : "");
         } else if (claim instanceof Members members) {
@@ -102,6 +108,8 @@ record ConsensusSentences(Notation say) {
             return " removed " + entry(removed.entry()) + removal(removed);
         } else if (claim instanceof Kept kept) {
             return " kept its old " + say.entry(kept.entry().entry()) + keeping(kept);
+        } else if (claim instanceof Misplaced wrong) {
+            return " appended " + value(noted) + " at index " + Contents.entry(noted).entry().position() + ", although " + message(wrong.message()) + " had it at index " + wrong.index();
         } else if (claim instanceof OutOfOrder wrong) {
             return noted.fact() instanceof Fact.Snapshot snapshot
                     ? " installed an old snapshot that ended at index " + snapshot.last().position() + ", although it had executed its log up to index " + wrong.applied()
@@ -110,7 +118,7 @@ record ConsensusSentences(Notation say) {
             return " answered a read as the new leader before it had executed an entry of its own " + era(unready.epoch());
         }
         Restored restored = (Restored) claim;
-        return " executed " + value(noted) + " again. The snapshot that it had installed at " + SimTime.moment(restored.snapshot().atNanos()) + " already included that request, as " + say.entry(restored.first());
+        return " had installed a snapshot at " + SimTime.moment(restored.snapshot().atNanos()) + " that included " + value(noted) + " as " + say.entry(restored.first()) + ", but it executed that request again";
     }
 
     String removal(Removed removed) {

@@ -1,5 +1,9 @@
 package dev.anachron.explain;
 
+import dev.anachron.explain.ConsensusClaim.PassedOver;
+
+import dev.anachron.explain.ConsensusClaim.Misplaced;
+
 import java.util.Collections;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.base.Enumerations;
@@ -38,10 +42,7 @@ import dev.anachron.explain.ConsensusClaim.Decision;
 
 /** Sums up a story about how nodes elected, proposed, accepted and committed. */
 record ConsensusSummary(Notation say) implements Summary {
-    private static final int FAULTS_AT_MOST = 3;
 
-    /** The most letters of all labels together. */
-    private static final int LABELS_AT_MOST = 64;
 
     @Override
     public Optional<String> outcome(List<Claim> claims) {
@@ -76,7 +77,7 @@ record ConsensusSummary(Notation say) implements Summary {
                 .or(() -> ofQuorums(story))
                 
                 .or(() -> story.first(RuleBroken.class).map(RuleBroken::step).filter(step -> !step.isEmpty()))
-                .map(mechanism -> mechanism + faults(story));
+                .map(mechanism -> new FaultSummary(say).appendedTo(mechanism, story));
     }
 
     private ConsensusSentences words() {
@@ -97,7 +98,7 @@ record ConsensusSummary(Notation say) implements Summary {
                 .or(() -> story.first(Kept.class).map(kept -> node(kept) + " kept an entry of the old " + words().era(kept.entry().entry().epoch()) + words().keeping(kept)))
                 .or(() -> story.first(BrokePromise.class).map(broke -> node(broke) + " agreed to " + words().era(broke.ballot()) + (broke.restarted() ? ", forgot that in a restart," : "") + " and then accepted a value in the lower " + words().era(BallotSteps.ballot(broke.noted()))))
                 .or(() -> story.first(Restored.class).map(again -> node(again) + " installed a snapshot, and then executed a request again that the snapshot already included"))
-                .or(() -> story.all(ConsensusClaim.class).filter(one -> one instanceof OutOfOrder || one instanceof Unready || one instanceof SameBallot).findFirst().map(words()::clause));
+                .or(() -> story.all(ConsensusClaim.class).filter(one -> one instanceof OutOfOrder || one instanceof Misplaced || one instanceof PassedOver || one instanceof Unready || one instanceof SameBallot).findFirst().map(words()::clause));
     }
 
     /** Data that a disk had not synced is no decision of the protocol. */
@@ -172,12 +173,4 @@ record ConsensusSummary(Notation say) implements Summary {
                 : Optional.of(String.join(", ", lists) + ", and two quorums had no node in common");
     }
 
-    /** The faults that other runs have shown to be enough: by their labels, or by their kinds if those are long. */
-    private static String faults(Claims story) {
-        List<FaultDescription> needed = story.all(Conclusion.Cause.class).flatMap(cause -> cause.ways().stream().limit(1))
-                .flatMap(way -> way.faults().stream()).map(FaultChanged::description).toList();
-        int letters = needed.stream().mapToInt(fault -> fault.label().length()).sum();
-        List<String> names = needed.stream().map(fault -> letters > LABELS_AT_MOST ? fault.type().noun() : fault.label()).distinct().toList();
-        return names.isEmpty() ? "" : " (" + (needed.size() == 1 ? "fault: " : "faults: ") + Enumerations.first(FAULTS_AT_MOST, names) + ")";
-    }
 }

@@ -48,6 +48,11 @@ public final class Contents implements Description {
                 && (part.entry().equals(Version.NONE) || part.entry().position() == entry.entry().position()));
     }
 
+    /** The version under which it has this content. */
+    Optional<Version> version(Described content) {
+        return parts.stream().filter(part -> part.content().equals(content)).map(Fact.Append::entry).findFirst();
+    }
+
     /** Its command, if it has exactly one. */
     public Optional<Described> command() {
         List<Described> all = parts.stream().map(Fact.Append::content).filter(Command.class::isInstance).toList();

@@ -64,7 +64,7 @@ final class EntryHistory implements ClusterTimeline.Observer {
         presence.take(noted, state, holders.containsKey(node));
         if (presence.has(state)) {
             holders.putIfAbsent(node, noted);
-            if (noted.fact() instanceof Fact.Voted) {
+            if (VoteSteps.isVote(noted)) {
                 votes.add(noted);
             } else if (commit == null && presence.isLogged(state)) {
                 commit = committed(noted, state);

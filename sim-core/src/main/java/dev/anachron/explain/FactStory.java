@@ -122,7 +122,8 @@ final class FactStory {
             return new VoteSteps(facts).ofRivals(rivals);
         }
         Noted older = other.entry().epoch() < one.entry().epoch() ? last : first;
-        return ofKept(last, 0).or(() -> ofKept(first, 0)).orElseGet(() -> logs.ofLost(Contents.entry(older), last.atNanos(), false));
+        return ofKept(last, 0).or(() -> ofKept(first, 0)).or(() -> Stream.of(last, first).flatMap(noted -> logs.misplaced(noted, one.entry().position()).stream()).findFirst().map(wrong -> List.<Claim>of(wrong)))
+.orElseGet(() -> logs.ofLost(Contents.entry(older), last.atNanos(), false));
     }
 
     /** Tells where an entry came from that a node should have removed; it is this far before the entry of the fact. */

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.explain.ConsensusClaim.Misplaced;
+
 import java.util.ArrayList;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.spi.Fact;
@@ -46,10 +48,7 @@ record LogSteps(NodeFacts facts) {
         Optional<Elected> elected = successor.map(election -> voting.elected(election, entry));
         Committed commit = history.commit;
         if (steps.isEmpty()) {
-            successor.stream().flatMap(election -> voting.votes(election).stream())
-                    .filter(history.votes::contains)
-                    .flatMap(vote -> voting.forOlderLog(vote).stream())
-                    .findFirst().ifPresent(steps::add);
+            successor.flatMap(election -> wrongChoice(election, history).or(() -> misplaced(election, entry.entry().position()))).ifPresent(steps::add);
             elected.flatMap(voting::shortfall).ifPresent(steps::add);
             Optional.ofNullable(commit).flatMap(this::shortfall).ifPresent(steps::add);
         }
@@ -134,6 +133,27 @@ record LogSteps(NodeFacts facts) {
                     return sender.base().position() < index && !entry.equals(sender.entry(index));
                 })
                 .map(message -> new Kept(noted.atNanos(), noted, entry, message));
+    }
+
+    /** Whether the entry that a node had at an index by the time of a fact belonged elsewhere. */
+    Optional<Misplaced> misplaced(Noted until, long index) {
+        return facts.upTo(until)
+                .filter(noted -> noted.node().equals(until.node()) && noted.fact() instanceof Fact.Append append && append.entry().position() == index)
+                .reduce((one, later) -> later)
+                .flatMap(noted -> facts.trigger(noted).flatMap(message -> {
+                    Contents sent = new Contents(message.message());
+                    Fact.Append entry = Contents.entry(noted);
+                    return sent.version(entry.content()).filter(version -> !sent.has(entry) && version.epoch() == entry.entry().epoch())
+                            .map(version -> new Misplaced(noted.atNanos(), noted, message, version.position()));
+                }));
+    }
+
+    private Optional<Claim> wrongChoice(Noted election, EntryHistory history) {
+        VoteSteps voting = new VoteSteps(facts);
+        return history.votes.stream()
+                .filter(vote -> NodeFacts.epoch(vote) == NodeFacts.epoch(election) && vote.cause() < election.cause())
+                .<Claim>flatMap(vote -> NodeFacts.candidate(vote).equals(election.node()) ? voting.forOlderLog(vote).stream() : voting.passedOver(election, vote).stream())
+                .findFirst();
     }
 
     Optional<OutOfOrder> outOfOrder(Noted noted) {

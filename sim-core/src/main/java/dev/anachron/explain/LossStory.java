@@ -31,13 +31,13 @@ final class LossStory {
             paths.tellMessages(
                     lacking.stream().filter(node -> !copies.got(node)).toList(),
                     Math.max(lostNanos, told.returnedNanos()));
-            tellLoweredGuarantee(told, story);
+            ReadStory.tellLoweredGuarantee(told, story);
         }
         if (!lost && copies.presence() instanceof EntryPresence entry && entry.inPlace != null) {
             story.add(new Copy.InPlace(entry.inPlace.atNanos(), change, entry.inPlace));
         }
         if (made != null && election != null && election.atNanos() <= made.atNanos()) {
-            ReadStory.tellUnaware(made.node(), made.atNanos(), story);
+            FormerLeader.tell(made.node(), made.atNanos(), story);
         }
         FinalState state = story.trace().aftermath().finalState();
         Value remaining = state == null || told == null
@@ -54,13 +54,4 @@ final class LossStory {
                         remaining));
     }
 
-    /** A node that no longer waits for others says so when it acknowledges a write. */
-    private static void tellLoweredGuarantee(Operation told, StoryBuilder story) {
-        Reasons.between(story.trace(), told.invokedNanos(), told.returnedNanos()).stream()
-                .filter(reason -> reason.node().equals(told.servedBy())
-                        && reason.party().equals(reason.node()))
-                .filter(reason -> reason.kind() == Reason.Kind.REFUSES)
-                .findFirst()
-                .ifPresent(reason -> story.add(Reasons.claim(reason, "")));
-    }
 }

@@ -256,9 +256,6 @@ final class ReadStory {
     }
 
 
-    static void tellUnaware(NodeId node, long atNanos, StoryBuilder story) {
-        FormerLeader.tell(node, atNanos, story);
-    }
 
     /** A lease or a bound on staleness is only as good as the clock that measures it. */
     private void tellClock() {

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.explain.ConsensusClaim.PassedOver;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import dev.anachron.spi.Fact;
@@ -71,7 +73,7 @@ record VoteSteps(NodeFacts facts) {
         return steps;
     }
 
-    private static boolean isVote(Noted noted) {
+    static boolean isVote(Noted noted) {
         return noted.fact() instanceof Fact.Voted || (noted.fact() instanceof Fact.Role role && role.kind() == RoleKind.CANDIDATE);
     }
 
@@ -91,5 +93,13 @@ record VoteSteps(NodeFacts facts) {
         Version own = facts.before(vote, vote.node()).lastEntry();
         Version theirs = facts.before(vote, NodeFacts.candidate(vote)).lastEntry();
         return UP_TO_DATE.compare(theirs, own) < 0 ? Optional.of(new VotedForOlderLog(vote.atNanos(), vote, own, theirs)) : Optional.empty();
+    }
+
+    /** For protocols in which the winner of an election appoints the leader. */
+    Optional<PassedOver> passedOver(Noted election, Noted vote) {
+        Version own = facts.before(election, election.node()).lastEntry();
+        Version voters = facts.before(election, vote.node()).lastEntry();
+        boolean appointed = votes(election).isEmpty() && facts.trigger(election).filter(message -> message.from().equals(NodeFacts.candidate(vote))).isPresent();
+        return appointed && UP_TO_DATE.compare(own, voters) < 0 ? Optional.of(new PassedOver(election.atNanos(), election, vote, own, voters)) : Optional.empty();
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.history.Operation;
+
 import dev.anachron.trace.Disturbance;
 
 import dev.anachron.trace.CausalGraph;
@@ -45,7 +47,13 @@ record WrongDecisions(NodeFacts facts, Claims story) {
                 return steps;
             }
         }
-        return story.first(Step.Answered.class).flatMap(this::ofAnswer).stream().toList();
+        return story.last(Claim.OfOperation.class)
+                .filter(answer -> !lost && events.hasNoted(Fact.Snapshot.class))
+                .flatMap(answer -> firstRepetition(answer.operation()))
+                .flatMap(new LogSteps(facts)::restored)
+                .map(Claim.class::cast)
+                .or(() -> story.first(Step.Answered.class).filter(answer -> story.has(Copy.Made.class)).flatMap(this::ofAnswer))
+                .stream().toList();
     }
 
     private List<Claim> ofEntry(Fact.Append entry, long untilNanos, boolean lost) {
@@ -60,10 +68,7 @@ record WrongDecisions(NodeFacts facts, Claims story) {
 
     private Optional<Claim> ofAnswer(Step.Answered answer) {
         LogSteps logs = new LogSteps(facts);
-        Optional<Claim> restored = firstRepetition(answer).flatMap(logs::restored).map(Claim.class::cast);
-        if (restored.isPresent() || !story.has(Copy.Made.class)) {
-            return restored;
-        }
+        
         return facts.upTo(answer.atNanos())
                 .filter(noted -> noted.atNanos() == answer.atNanos() && noted.node().equals(answer.server()) && noted.fact() instanceof Fact.Served served && served.client().equals(answer.operation().client()))
                 .findFirst()
@@ -73,14 +78,14 @@ record WrongDecisions(NodeFacts facts, Claims story) {
     }
 
     /** The first change of the answer's object that its node executed at a second position. */
-    private Optional<Noted> firstRepetition(Step.Answered answer) {
+    private Optional<Noted> firstRepetition(Operation answer) {
         Map<Described, Version> firsts = CausalGraph.recent();
         for (Noted noted : facts.part().trace().events().noted(Fact.Apply.class)) {
             Fact.Apply apply = (Fact.Apply) noted.fact();
             Command command = apply.command();
-            if (noted.atNanos() <= answer.atNanos() && apply.effective() && command != null && !command.readsOnly() && command.key().equals(answer.operation().command().key())) {
+            if (noted.atNanos() <= answer.returnedNanos() && apply.effective() && command != null && !command.readsOnly() && command.key().equals(answer.command().key())) {
                 Version first = firsts.putIfAbsent(apply.content(), apply.entry());
-                if (first != null && first.precedes(apply.entry()) && noted.node().equals(answer.server())) {
+                if (first != null && first.precedes(apply.entry()) && noted.node().equals(answer.servedBy())) {
                     return Optional.of(noted);
                 }
             }

@@ -1,0 +1,87 @@
+package dev.anachron.audit;
+
+import dev.anachron.explain.ConsensusClaim;
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.anachron.check.Verdict.Evidence;
+import java.nio.file.Files;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import dev.anachron.library.Library;
+import java.util.List;
+import dev.anachron.explain.Narrator;
+import dev.anachron.load.Overrides;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.run.Simulated;
+import dev.anachron.engine.Simulation;
+import dev.anachron.picture.view.story.StoryDiagram;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import dev.anachron.explain.Claim;
+import dev.anachron.load.Source;
+
+/** Stories of logs, votes and ballots name the decision that went wrong, and a diagram shows it. */
+@Tag("slow")
+class ConsensusStoriesTest {
+    private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/consensus");
+    private static final long BUDGET = 2_000;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            paxos-own-value                | agreement                 | n1's Promise reported a's write x=1 as accepted, but n3 proposed another value
+            pbft-no-certs                  | agreement                 | n1's ViewChange left out c2's write x=1 & n2 used that instance again
+            zab-no-trunc                   | state-machine-safety      | n3 kept an entry of the old epoch 1 & x=1 of epoch 2, and c3's write x=1 of epoch 1
+            single-member                  | durability                | n1 acknowledged app's write x=101 before saving it
+            rollback                       | durability                | its disk no longer had it
+            shorter-log                    | leader-completeness       | n2 voted for n3, whose log was behind & n3 became leader
+            longest-log                    | durability                | although the voter n3 had a newer one
+            misplaced-entry                | log-matching              | n1's AppendEntries had it at index
+            paxos-execute-past-gaps        | state-machine-safety      | although index 1 was next
+            raft-accept-stale-term         | acknowledged-entries-stay | that message was of an earlier term
+            raft-acknowledge-before-saving | acknowledged-entries-stay | and lost it in its crash & n2 crashed.
+            raft-commit-old-term           | committed-in-own-term     | an entry of the old term 1 by counting its 2 copies
+            raft-count-repeated-votes      | elected-by-quorum         | n3 counted n2's VoteReply a second time
+            raft-discard-newer-entries     | leader-append-only        | when it took a snapshot
+            """)
+    void aCase(String name, String promise, String said) throws Exception {
+        Scenario scenario = load(new Source(name, Files.readString(CASES.resolve(name + ".yaml"))));
+        check(scenario, scenario.variants().get(0).name(), promise, said);
+    }
+
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            figure-eight       | commit-old-term           | leader-completeness | by counting its 3 copies, and n5 took over without it
+            forgotten-vote     | forget-vote               | election-safety     | n2 forgot its vote in a restart
+            two-configurations | change-before-own-commit  | leader-completeness | two quorums had no node in common
+            retried-command    | snapshot-without-sessions | linearizable        | that the snapshot already included
+            when-chosen        | forget-promise            | agreement           | n2 agreed to ballot 13, forgot that in a restart
+            when-chosen        | count-refusals            | agreement           | although it was a refusal
+            when-chosen        | reuse-ballot              | durability          | which it had already used before its restart
+            five-acceptors     | mix-ballots               | agreement           | no majority had accepted in one ballot
+            """)
+    void aScenarioOfTheCatalogue(String name, String variant, String promise, String said) throws Exception {
+        check(load(new Library().find(name)), variant, promise, said);
+    }
+
+    private static Scenario load(Source source) throws InvalidScenarioException {
+        return ScenarioLoader.load(source, Overrides.NONE).scenario();
+    }
+
+    /** The cause and then the sentences must have these words in this order. */
+    private static void check(Scenario scenario, String name, String promise, String said) {
+        Scenario.Variant variant = scenario.variants().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+        Judged judged = Judgement.within(BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
+        List<Claim> story = judged.claims(new Judged.Finding(promise, "", judged.verdict(promise)));
+        Narrator narrator = new Narrator(judged.dossier());
+
+        assertThat(narrator.cause(story).orElse("") + narrator.sentences(story).stream().map(Evidence::text).toList()).containsSubsequence(said.split(" & "));
+        assertThat(story).filteredOn(ConsensusClaim.class::isInstance).allMatch(new Auditor(judged.dossier())::isTrue);
+        StoryDiagram diagram = StoryDiagram.of(judged, story).orElseThrow();
+        assertThat(diagram.wide().omitted()).isEmpty();
+        assertThat(diagram.narrow().omitted()).isEmpty();
+    }
+}
