@@ -68,6 +68,11 @@ record Focus(
                 .or(() -> incident(judged, subject).map(finding -> of(finding, judged)));
     }
 
+    /** The number that the question is about, if it has a story. */
+    static Optional<Focus> ofNumber(Judged judged, Subject subject) {
+        return judged.explainedNumber(subject.name()).map(finding -> of(finding, judged));
+    }
+
     /** An expectation such as "latency above 0 ms" counts as a broken limit, but there may be nothing to tell. */
     private boolean isBareNumber(Judged judged) {
         return isNumber(judged) && wrong == null && !judged.hasStory(finding);

@@ -1,5 +1,7 @@
 package dev.anachron.page;
 
+import java.util.Optional;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
@@ -258,7 +260,10 @@ public record VariantView(
             VariantHeadline mark,
             @Nullable Reference reference,
             Function<Film, String> films) {
-        Focus focus = Focus.of(judged, subject, mark).orElse(null);
+        // A derived answer also explains a number within its limit, and story and picture follow it.
+        Focus focus = Focus.of(judged, subject, mark)
+                .or(() -> scene.told().answer().isEmpty() ? Focus.ofNumber(judged, subject) : Optional.empty())
+                .orElse(null);
         Why told = focus != null
                 ? why(judged, focus)
                 : mark.wrong()
