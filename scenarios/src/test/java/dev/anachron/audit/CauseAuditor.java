@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 record CauseAuditor(Judged judged, Finding finding) {
     /** Each way is enough; and if it is the only one, the run is no longer the same violation without one of its faults. */
     boolean isTrue(Conclusion.Cause cause) {
+        if (cause.complete() && !judged.causes(finding).complete()) {
+            return false; // no search has excluded other ways
+        }
         for (Conclusion.Cause.Way way : cause.ways()) {
             List<Integer> faults =
                     way.faults().stream().map(judged.run()::planned).toList();

@@ -1,5 +1,8 @@
 package dev.anachron.audit;
 
+
+import dev.anachron.engine.Run;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
@@ -46,7 +49,7 @@ class EveryClaimIsCheckedTest {
     private static final Path SAMPLES = Path.of("src/test/resources/dev/anachron/audit");
 
     /** For the kinds that no file has. */
-    private static final List<String> CATALOGUE = List.of("empty-record");
+    private static final List<String> CATALOGUE = List.of("empty-record", "second-vote", "when-chosen", "two-configurations", "new-leader-reads", "retried-command");
 
     private static final int OF_A_KIND_IN_A_RUN = 6;
 
@@ -108,10 +111,16 @@ class EveryClaimIsCheckedTest {
         try {
             Scenario scenario = ScenarioLoader.load(source, Overrides.NONE, new Careless()).scenario();
             return scenario.variants().stream()
-                    .map(variant -> new Sample(scenario.name() + ", " + variant.name(), new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()))));
+                    .map(variant -> new Sample(scenario.name() + ", " + variant.name(), new Simulated(variant, run(scenario, variant))));
         } catch (InvalidScenarioException e) {
             return Stream.empty(); // some files are cases for the loader, or for other users' protocols
         }
+    }
+
+    /** One run stands for users' protocols, which keep no journal of transactions. */
+    private static Run run(Scenario scenario, Scenario.Variant variant) {
+        Run run = Simulation.run(variant.setup(), scenario.seed());
+        return scenario.name().equals("fuzzy-read") ? run.with(run.trace().withJournal(List.of())) : run;
     }
 
     private void sample(Sample sample) {

@@ -27,7 +27,7 @@ class StoryCasesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         still-has-it            |   | n1 lost power. & its disk did not have write x=1 & no node has it          | still has it
         forgot-not-concurrent   |   | When n1 started again, its disk did not have add likes=5.                  | each was answered
-        power-cut-told-as-crash |   | n1 lost power. & The disk of n1 did not have T1's write x=110.             | crashed
+        power-cut-told-as-crash |   | n1 lost power. & T1's write x=110 was lost after the commit             | crashed
         outage-sleeping-voter   |   | n3 refused the RequestVote of n2 (its own log was more up to date          | had no majority
         story-no-clock          |   | The wall clock of q jumped back by 200 ms. & The cause is the clock fault  | not known
         story-no-invalidate     |   | One Invalidate message from origin to near was lost in the partition.      | not known
@@ -37,7 +37,7 @@ class StoryCasesTest {
         nemesis-raft            | 7 | n1 and n2 voted for it & were held back & The cause is the jam             | did not stand
         paxos-minority          |   | 1.159 s  n3 became distinguished proposer & the loss of messages at 1.000 s | no node led for 3
         discovery               |   | went to s1, which was paused & 3.813 s  caller was told                    | told of none
-        2pc-powercut            |   | n2 lost power. & The disk of n2 did not have T1's write a1=89.             | dirty write
+        2pc-powercut            |   | n2 lost power. & T1's write a1=89 was lost after the commit             | dirty write
         2pc-partition           |   | waited for n2 to execute a statement & The cause is the partition          | not known
         cache-layers-stale      |   | why staleness.max is 4.18 s & Fetch messages from mid to origin were lost  | not known
         watchers-down           |   | s1 and s2 paused. & ; Missed messages from s3 went to s1 and s2 | not known
