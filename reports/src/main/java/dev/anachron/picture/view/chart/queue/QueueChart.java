@@ -120,11 +120,4 @@ public final class QueueChart extends AbstractChart implements Chart {
                 queues.isEmpty());
     }
 
-    /** The longest queue of a node in each of the run's {@link Windows}; empty if it is always short. */
-    public static List<Integer> lengths(Judged judged, NodeId node) {
-        return queues(judged, Windows.of(judged.run())).stream()
-                .filter(queue -> queue.node.equals(node))
-                .flatMap(queue -> Arrays.stream(queue.longest).boxed())
-                .toList();
-    }
 }
