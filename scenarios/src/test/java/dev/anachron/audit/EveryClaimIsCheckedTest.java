@@ -1,7 +1,11 @@
 package dev.anachron.audit;
 
 
-import dev.anachron.engine.Run;
+import dev.anachron.check.Dossier;
+import dev.anachron.explain.Explanation;
+
+
+
 
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +54,9 @@ class EveryClaimIsCheckedTest {
 
     /** For the kinds that no file has. */
     private static final List<String> CATALOGUE = List.of("empty-record", "second-vote", "when-chosen", "two-configurations", "new-leader-reads", "retried-command");
+
+    /** This sample stands for users' protocols, which keep no journal of transactions. */
+    private static final String WITHOUT_JOURNAL = "fuzzy-read";
 
     private static final int OF_A_KIND_IN_A_RUN = 6;
 
@@ -111,17 +118,12 @@ class EveryClaimIsCheckedTest {
         try {
             Scenario scenario = ScenarioLoader.load(source, Overrides.NONE, new Careless()).scenario();
             return scenario.variants().stream()
-                    .map(variant -> new Sample(scenario.name() + ", " + variant.name(), new Simulated(variant, run(scenario, variant))));
+                    .map(variant -> new Sample(scenario.name() + ", " + variant.name(), new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()))));
         } catch (InvalidScenarioException e) {
             return Stream.empty(); // some files are cases for the loader, or for other users' protocols
         }
     }
 
-    /** One run stands for users' protocols, which keep no journal of transactions. */
-    private static Run run(Scenario scenario, Scenario.Variant variant) {
-        Run run = Simulation.run(variant.setup(), scenario.seed());
-        return scenario.name().equals("fuzzy-read") ? run.with(run.trace().withJournal(List.of())) : run;
-    }
 
     private void sample(Sample sample) {
         long t0 = System.nanoTime(); int n0 = unchecked.values().stream().mapToInt(List::size).sum(); //DEBUG
@@ -133,13 +135,14 @@ class EveryClaimIsCheckedTest {
     }
 
     private void sample(String name, Judged judged, Finding finding, Map<Class<?>, Integer> tried) {
-        for (Claim claim : within(judged.claims(finding)).toList()) {
+        Dossier run = name.startsWith(WITHOUT_JOURNAL) ? new Dossier(judged.run().history(), judged.run().trace().withJournal(List.of())) : judged.dossier();
+        for (Claim claim : within(Explanation.of(finding.checker(), finding.verdict(), run, judged.causes(finding))).toList()) {
             Class<?> kind = claim.getClass();
             List<RecordComponent> open = unchecked.get(kind);
             if (open == null || tried.merge(kind, 1, Integer::sum) > OF_A_KIND_IN_A_RUN) {
                 continue;
             }
-            Auditor auditor = Auditor.of(claim, finding, judged.dossier());
+            Auditor auditor = Auditor.of(claim, finding, run);
             Predicate<Claim> isTrue = one -> auditor.isTrue(one)
                     && (!(one instanceof Conclusion.Cause cause) || new CauseAuditor(judged, finding).isTrue(cause));
             if (isTrue.test(claim)) {
