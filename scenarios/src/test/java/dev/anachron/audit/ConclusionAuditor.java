@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import java.util.stream.Stream;
+
 import dev.anachron.spi.FinalState;
 
 import dev.anachron.base.Command;
@@ -23,12 +25,12 @@ import java.util.stream.Collectors;
 final class ConclusionAuditor {
     private final Auditor auditor;
     private final Trace trace;
-    private final List<Operation> operations;
+    
 
     ConclusionAuditor(Auditor auditor) {
         this.auditor = auditor;
         this.trace = auditor.trace;
-        this.operations = auditor.run.history().operations();
+        
     }
 
     boolean isTrue(Conclusion claim) {
@@ -40,41 +42,35 @@ final class ConclusionAuditor {
                     .allMatch(auditor::isInTrace);
         } else if (claim instanceof Conclusion.Lost lost) {
             return isLost(lost);
-        } else if (claim instanceof Conclusion.Stormed stormed) {
-            return stormed.storm().equals(trace.aftermath().storm());
-        
-        } else if (claim instanceof Conclusion.WrongStep wrong) {
-            return trace.aftermath().steps().broken().entrySet().stream()
-                    .anyMatch(one -> one.getKey().text().equals(wrong.rule())
-                            && one.getValue().atNanos() == wrong.atNanos()
-                            && one.getValue().facts().stream().allMatch(auditor::isInTrace));
         } else if (claim instanceof Conclusion.Broken broken) {
-            return !broken.facts().isEmpty()
-                    && broken.facts().stream().allMatch(auditor::isInTrace);
-        } else if (claim instanceof Conclusion.Outage outage) {
-            return outage.seen().stream().allMatch(auditor::isTrue)
-                    && operations.stream()
-                            .noneMatch(one -> one.ok()
-                                    && one.client().equals(outage.client())
-                                    && (!trace.shards().divided()
-                                            || trace.shards()
-                                                    .of(one.command().key())
-                                                    .name()
-                                                    .equals(outage.shard()))
-                                    && one.invokedNanos() > outage.fromNanos()
-                                    && one.returnedNanos() < outage.atNanos());
-        } else if (claim instanceof Conclusion.Elections elections) {
-            return elections.count()
-                    == trace.of(Noted.class)
-                            .filter(one -> Roles.leads(one.fact())
-                                    && one.atNanos() >= elections.fromNanos()
-                                    && one.atNanos() <= elections.atNanos())
-                            .count();
+            return !broken.facts().isEmpty() && broken.facts().stream().allMatch(auditor::isInTrace)
+                    && broken.facts().get(broken.facts().size() - 1).atNanos() <= broken.atNanos()
+                    && contradict(broken.facts());
         }
-        Conclusion.LostDuring most = (Conclusion.LostDuring) claim;
-        return auditor.isInTrace(most.strike())
-                && most.count() <= most.total()
-                && 2 * most.count() > most.total();
+        throw new AssertionError("no check for " + claim.getClass());
+    }
+
+    /** Whether the facts show what the sentence for the kind of the last one says. */
+    private static boolean contradict(List<Noted> facts) {
+        Noted last = facts.get(facts.size() - 1);
+        Stream<Noted> earlier = facts.stream().limit(facts.size() - 1L);
+        if (last.fact() instanceof Fact.Role role) {
+            return role.leads() && earlier.anyMatch(one -> !one.node().equals(last.node())
+                    && one.fact() instanceof Fact.Role other && other.leads() && other.epoch() == role.epoch());
+        } else if (last.fact() instanceof Fact.Chosen chosen) {
+            return facts.size() == 1 || earlier.anyMatch(one -> one.fact() instanceof Fact.Chosen other
+                    && other.proposal().position() == chosen.proposal().position() && !other.value().equals(chosen.value()));
+        } else if (last.fact() instanceof Fact.Lease lease) {
+            return earlier.anyMatch(one -> one.fact() instanceof Fact.Lease other
+                    && other.lock().equals(lease.lock()) && !other.client().equals(lease.client()));
+        } else if (last.fact() instanceof Fact.Informed informed) {
+            return earlier.anyMatch(one -> one.node().equals(last.node())
+                    && one.fact() instanceof Fact.Informed other && other.at().compareTo(informed.at()) > 0);
+        } else if (last.fact() instanceof Fact.Append append) {
+            return facts.size() == 1 || earlier.anyMatch(one -> one.fact() instanceof Fact.Append other
+                    && other.entry().position() == append.entry().position());
+        }
+        return true;
     }
 
 

@@ -119,41 +119,14 @@ public sealed interface Conclusion extends Claim {
             FencedWrites.@Nullable LostUpdate update)
             implements Conclusion, OfOperation {}
 
-    /** A step broke a rule, as its verdict says. */
-    record WrongStep(long atNanos, String rule, String reason) implements Conclusion {}
+    
 
     /** Facts contradict an invariant; the last one broke it. */
     record Broken(long atNanos, List<Noted> facts) implements Conclusion {}
 
-    /**
-     * A client got no answer.
-     *
-     * @param seen the steps that describe most of that time
-     * @param healedNanos the end of the last fault, if it ended in that time; otherwise {@code SimTime.NEVER}
-     * @param lasted whether it lasted to the end of the run
-     */
-    record Outage(
-            long atNanos,
-            long fromNanos,
-            NodeId client,
-            String shard,
-            List<Path> seen,
-            long healedNanos,
-            boolean lasted)
-            implements Conclusion {}
+    
 
-    /** Leaders changed again and again. */
-    record Elections(
-            long atNanos, long fromNanos, String shard, long count, List<StepDown> stepDowns)
-            implements Conclusion {
-        /**
-         * Leaders stopped leading for the same reason.
-         *
-         * @param by the node that had begun a later epoch; null if they gave up within their own
-         * @param elected whether that node led in this epoch
-         */
-        public record StepDown(@Nullable NodeId by, boolean elected, long count) {}
-    }
+    
 
     /** Beside the story: the read that went back furthest. */
     record Furthest(long atNanos, Operation operation, Operation before)

@@ -29,19 +29,10 @@ record ConclusionSentences(Notation say) {
         } else if (conclusion instanceof Conclusion.Stormed stormed) {
             return stormed(stormed);
         
-        } else if (conclusion instanceof Conclusion.WrongStep wrong) {
-            return wrong.reason() + " That breaks the rule " + wrong.rule() + ".";
+        
         } else if (conclusion instanceof Conclusion.Broken broken) {
             return "So " + broken(broken.facts()) + ".";
-        } else if (conclusion instanceof Conclusion.Outage outage) {
-            return outage(outage);
-        } else if (conclusion instanceof Conclusion.Elections elections) {
-            return "So there were " + elections.count() + " elections "
-                    + (elections.shard().isEmpty() ? "" : "in " + elections.shard() + " ")
-                    + "within " + SimTime.length(elections.atNanos() - elections.fromNanos()) + "."
-                    + elections.stepDowns().stream()
-                            .map(this::stepDown)
-                            .collect(Collectors.joining());
+        
         }
         Conclusion.LostDuring most = (Conclusion.LostDuring) conclusion;
         return most.strike().description().sentence() + " " + most.count() + " of the "
@@ -240,13 +231,11 @@ record ConclusionSentences(Notation say) {
         Fact last = noted.fact();
         boolean several = facts.size() > 1;
         if (last instanceof Fact.Role role) {
-            return Roles.reign(role) + " had two leaders, and each could decide without the other";
+            return Roles.reign(role) + " had two leaders";
         } else if (last instanceof Fact.Chosen) {
             return several ? "one instance has two values" : "this decision breaks the promise";
         } else if (last instanceof Fact.Apply) {
-            return several
-                    ? "two replicas executed different commands in the same place"
-                    : "its state is no longer what the log says";
+            return "its state is no longer what the log says";
         } else if (last instanceof Fact.Lease lease) {
             return "two clients "
                     + (lease.lock().equals(Command.Acquire.ELECTION)
@@ -265,32 +254,5 @@ record ConclusionSentences(Notation say) {
                 : "this breaks the promise";
     }
 
-    private String outage(Conclusion.Outage outage) {
-        String seen = new PathSentences(say).clauses(outage.seen());
-        String end = outage.lasted() ? " This lasted to the end of the run." : "";
-        if (outage.healedNanos() != SimTime.NEVER) {
-            long afterNanos = outage.atNanos() - outage.healedNanos();
-            end = outage.lasted()
-                    ? " The fault had ended " + SimTime.length(afterNanos)
-                            + " before the end of the run, and that was not enough."
-                    : afterNanos < SimTime.MILLI
-                            ? " It ended with the fault."
-                            : " It was over " + SimTime.length(afterNanos) + " after the fault.";
-        }
-        return "So " + say.name(outage.client()) + " got no answer "
-                + (outage.shard().isEmpty() ? "" : "from " + outage.shard() + " ") + "for "
-                + SimTime.length(outage.atNanos() - outage.fromNanos())
-                + (seen.isEmpty() ? ". The trace does not show why." : ": " + seen + ".") + end;
-    }
 
-    private String stepDown(Conclusion.Elections.StepDown down) {
-        NodeId by = down.by();
-        return " " + Notation.capitalised(Notation.times(down.count()))
-                + (by == null
-                        ? " a leader gave up without having heard of a later " + say.era() + "."
-                        : " a leader gave up for a later " + say.era() + ", which " + say.name(by)
-                                + (down.elected()
-                                        ? " had begun and won."
-                                        : " had begun without winning it."));
-    }
 }

@@ -11,6 +11,9 @@ import dev.anachron.base.Value;
 /** Sums up a story about copies of a change. */
 record CopySummary(Notation say) implements Summary {
 
+    /** More would fill the headline. */
+    private static final int FEW_ITEMS = 3;
+
     @Override
     public Optional<String> outcome(List<Claim> story) {
         return new Claims(story).first(Conclusion.class).map(this::outcome);
@@ -54,8 +57,10 @@ record CopySummary(Notation say) implements Summary {
         } else if (conclusion instanceof Conclusion.TookEffectLate late) {
             return say.own(late.operation()) + " appeared after it had timed out and " + got(late.missed(), null);
         } else if (conclusion instanceof Conclusion.Diverged diverged) {
-            return "the replicas still disagreed " + SimTime.length(diverged.quietNanos()) + " after the last change ("
-                    + got(diverged.other(), null) + ", " + got(diverged.operation(), null) + ")";
+            return "the replicas still disagreed " + SimTime.length(diverged.quietNanos()) + " after the last change"
+                    + (diverged.operation().value() instanceof Value.Text || Value.items(diverged.operation().value()).size() > FEW_ITEMS
+                            ? " of " + diverged.operation().command().key()
+                            : " (" + got(diverged.other(), null) + ", " + got(diverged.operation(), null) + ")");
         } else if (conclusion instanceof Conclusion.Unwritten unwritten) {
             return got(unwritten.operation(), null) + ", which no client had written";
         } else if (conclusion instanceof Conclusion.Altered altered) {
@@ -94,6 +99,10 @@ record CopySummary(Notation say) implements Summary {
     private String got(Operation answer, @Nullable Value item) {
         if (!answer.isRead()) {
             return say.own(answer) + " returned " + Value.brief(answer.value());
+        }
+        List<Value> items = Value.items(answer.value());
+        if (item != null && items.size() > FEW_ITEMS) {
+            return say.name(answer.client()) + " read " + answer.command().key() + (items.contains(item) ? " with " : " without ") + item.text();
         }
         return say.name(answer.client())
                 + (answer.value().equals(Value.NIL)

@@ -241,7 +241,7 @@ final class ReadStory {
         Noted made = versions.made();
         Noted writing = made == null ? null : ringStep(made.node(), made.atNanos());
         Noted reading = ringStep(server, answeredNanos);
-        if (writing != null && (reading == null || !writing.fact().equals(reading.fact()))) {
+        if (writing == null || reading == null || !writing.fact().equals(reading.fact())) {
             Stream.of(writing, reading).filter(Objects::nonNull).forEach(story::state);
         }
         return lacking;

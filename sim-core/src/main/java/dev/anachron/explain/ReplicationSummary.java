@@ -163,11 +163,11 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
         }
         String node = say.name(lacked.node());
         return story.all(Copy.Older.class)
-                        .filter(older -> older.node().equals(lacked.node()))
+                        .filter(older -> older.node().equals(lacked.node()) && !story.has(Path.Messages.class))
                         .flatMap(older -> Stream.ofNullable(older.from()))
                         .findFirst()
                         .map(from -> node + " stored an old copy from " + say.name(from) + " after the write")
-                        .orElseGet(() -> node + " did not have the write" + faults.loweredGuarantee().orElseGet(faults::obstacle))
+                        .orElseGet(() -> lacking(lacked.node()) + faults.loweredGuarantee().orElseGet(faults::obstacle))
                 + " and answered" + (from().isEmpty() ? " without it" : from());
     }
 
@@ -175,7 +175,12 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
         return story.first(Step.Answered.class)
                 .filter(answered -> !from().isEmpty()
                         && (story.has(Conclusion.Stale.class) || story.has(Conclusion.WentBack.class)))
-                .map(answered -> say.name(answered.server()) + " answered" + from());
+                .map(answered -> say.name(answered.server()) + " answered" + from()
+                        + story.first(Step.Acknowledged.class)
+                                .map(told -> told.operation().servedBy())
+                                .filter(writer -> !writer.equals(answered.server()))
+                                .map(writer -> ", while the write had gone to " + say.name(writer))
+                                .orElse(""));
     }
 
     /** The node's own account of its answer; empty if it gives none. */
@@ -194,5 +199,15 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
                 .findFirst()
                 .map(other -> say.name(one.server()) + " answered it, while another node, " + say.name(other.server())
                         + ", answered " + say.own(other.operation()) + " with " + Value.brief(other.operation().value())));
+    }
+
+
+    /** Without a disturbed message, the cause is that the writer did not wait. */
+    private String lacking(NodeId node) {
+        return story.first(Copy.Confirmed.class)
+                        .filter(write -> !write.replicas().contains(node) && !story.has(Path.Messages.class))
+                        .map(write -> say.name(write.node()) + " had not waited for " + say.name(node) + ", which")
+                        .orElseGet(() -> say.name(node))
+                + " did not have the write";
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Command;
+
 import java.util.Collections;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
@@ -10,6 +12,8 @@ import dev.anachron.base.Value;
 
 /** The cause of a story in which versions competed, or a read asked the wrong replicas. */
 record VersionSummary(Notation say, Claims story, CopyFaultSummary faults) {
+
+    private static final int NAMES_AT_MOST = 3;
 
     /** The rule by which one write displaced another. */
     Optional<String> conflict() {
@@ -53,7 +57,8 @@ record VersionSummary(Notation say, Claims story, CopyFaultSummary faults) {
         String write = new VersionSentences(say).write(winner);
         boolean overwrites = VersionConflicts.overwrites(loser.command());
         if (!overwrites && !faults.needsClock()) {
-            return say.name(winner.node()) + " executed " + write + " on a copy without it" + faults.obstacle()
+            return say.name(winner.node()) + " executed " + write + " on a copy without it"
+                    + (story.all(Path.Messages.class).allMatch(some -> some.to().contains(winner.node())) ? faults.obstacle() : "")
                     + ", and the last writer's value replaces the whole object";
         } else if (winner.version().position() == loser.version().position()) {
             return write + " had the same " + noun + ", " + winner.text(winner) + ", and won the tie";
@@ -95,9 +100,11 @@ record VersionSummary(Notation say, Claims story, CopyFaultSummary faults) {
     private String quorum(Copy.Heard read) {
         List<NodeId> asked = HeldVersion.nodes(read.replicas());
         List<NodeId> current = HeldVersion.currentNodes(read.replicas());
-        if (!current.isEmpty()) {
-            return say.name(read.node()) + " heard of the write from " + say.names(current)
-                    + (current.size() < asked.size() ? " only" : "") + ", and still answered with another version";
+        if (current.equals(asked) && read.change().command() instanceof Command.Remove) {
+            return say.names(current) + " had the removal, but merged with a version that still had the item";
+        } else if (!current.isEmpty()) {
+            return "of the replicas that answered, " + say.names(current) + " had the write, but the result did not show it"
+                    + faults.loweredGuarantee().orElse("");
         } else if (story.has(Conclusion.Diverged.class)) {
             return say.names(asked) + " missed the write" + faults.obstacle() + ", and nothing repaired that";
         }
@@ -109,12 +116,11 @@ record VersionSummary(Notation say, Claims story, CopyFaultSummary faults) {
     }
 
     private String disjoint(Copy.Confirmed write, List<NodeId> asked) {
-        String sets = "the write quorum of " + write.replicas().size() + " (" + say.names(write.replicas())
-                + ") and the read quorum of " + asked.size() + " (" + say.names(asked) + ") did not overlap";
+        String sets = "the write quorum of " + counted(write.replicas()) + " and the read quorum of " + counted(asked) + " did not overlap";
         if (!write.hints().isEmpty()) {
             return sets + ", since a hint at " + say.names(write.hints()) + " counted as a replica";
         } else if (story.all(Step.Stated.class).anyMatch(one -> one.noted().fact() instanceof Fact.Ring)) {
-            return sets + " while the ring of replicas was changing";
+            return sets + ", since the ring of replicas was changed";
         }
         return sets + faults.loweredGuarantee()
                 .or(() -> faults.messages().map(clause -> ", and " + clause))
@@ -131,5 +137,10 @@ record VersionSummary(Notation say, Claims story, CopyFaultSummary faults) {
                         .findFirst()
                         .map(nodes -> ": the first read heard of it from " + say.names(nodes) + ", but the second read heard only " + asked)
                         .orElse(", and the read heard " + asked);
+    }
+
+
+    private String counted(List<NodeId> replicas) {
+        return replicas.size() + (replicas.size() > NAMES_AT_MOST ? "" : " (" + say.names(replicas) + ")");
     }
 }

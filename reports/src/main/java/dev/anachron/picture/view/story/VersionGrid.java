@@ -92,10 +92,14 @@ final class VersionGrid {
         Style full = new Style.Paint(role, Pen.FULL);
         double from = x(arrow.from());
         canvas.add(new Mark.Dots(full, Shape.CIRCLE, 8, List.of(new Position(from, y))));
-        for (NodeId to : arrow.to().stream().filter(nodes::contains).toList()) {
+        List<NodeId> receivers = arrow.to().stream().filter(nodes::contains).toList();
+        if (!arrow.delay().isEmpty() && !receivers.isEmpty()) {
+            canvas.text(TIME, Anchor.MIDDLE, from + (x(receivers.get(0)) > from ? column : -column) / 2, y - 9, arrow.delay());
+        }
+        for (NodeId to : receivers) {
             double end = x(to) + (!arrow.lost() ? 0 : x(to) > from ? -18 : 18);
             Segment line = Segment.level(from, end, y);
-            canvas.line(new Style.Paint(role, Pen.OUTLINE), line);
+            canvas.line(new Style.Paint(role, arrow.delay().isEmpty() ? Pen.OUTLINE : Pen.DASHED), line);
             if (arrow.lost()) {
                 canvas.add(new Mark.Lines(new Style.Paint(Role.VIOLATION, Pen.THICK),
                         List.of(new Segment(end - 7, y - 7, end + 7, y + 7), new Segment(end - 7, y + 7, end + 7, y - 7))));

@@ -39,8 +39,17 @@ record VersionRow(long atNanos, String caption, Role role, List<Cell> cells, Lis
         }
     }
 
-    /** Messages of one node. */
-    record Arrow(NodeId from, List<NodeId> to, boolean lost) {}
+    /**
+     * Messages of one node.
+     *
+     * @param delay in words; empty unless they arrived only after this moment
+     */
+    record Arrow(NodeId from, List<NodeId> to, boolean lost, String delay) {
+
+        Arrow(NodeId from, NodeId to) {
+            this(from, List.of(to), false, "");
+        }
+    }
 
     Stream<NodeId> nodes() {
         return Stream.concat(

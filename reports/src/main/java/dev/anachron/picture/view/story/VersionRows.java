@@ -1,5 +1,11 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.picture.layout.TextWidth;
+
+import java.util.Comparator;
+
+import dev.anachron.base.SimTime;
+
 import dev.anachron.base.Command;
 import dev.anachron.spi.Fact;
 import java.util.function.Function;
@@ -35,6 +41,8 @@ final class VersionRows {
     private static final Role RIVAL = Role.THIRD;
     private static final Role OLD = Role.FAINT;
 
+    private static final int LETTERS_AT_MOST = 40;
+
     private final Claims story;
     private final Narrator narrator;
     private final List<Stamp> stamps;
@@ -61,16 +69,25 @@ final class VersionRows {
             return ofRequest(one, one.operation());
         } else if (claim instanceof Copy one) {
             return ofCopy(one);
-        } else if (claim instanceof Path.Messages some && some.end() != Path.End.IGNORED) {
-            boolean lost = some.end() == Path.End.LOST || some.end() == Path.End.RECEIVER_DOWN;
-            return message(claim, some.by().size() == 1 ? new Arrow(some.by().get(0), some.to(), lost) : null);
+        } else if (claim instanceof Path.Messages some && isFirstObstacle(some)) {
+            boolean lost = some.end() == Path.End.LOST || some.end() == Path.End.RECEIVER_DOWN || some.end() == Path.End.QUEUE_FULL;
+            String delay = some.tookNanos() > 0 ? "takes " + SimTime.length(some.tookNanos()) : "held up";
+            return message(claim, some.by().size() == 1 ? new Arrow(some.by().get(0), some.to(), lost, lost ? "" : delay) : null);
         } else if (claim instanceof Step.Disturbed late) {
-            return message(claim, new Arrow(late.message().from(), List.of(late.message().to()), false));
+            return message(claim, new Arrow(late.message().from(), late.message().to()));
         } else if (claim instanceof Step.Answered || claim instanceof Step.Seen || claim instanceof Step.Completed
                 || (claim instanceof Step.Acknowledged && !story.has(Copy.Made.class) && stamps.isEmpty())) {
             return answer(claim, ((Claim.OfOperation) claim).operation());
         }
         return null;
+    }
+
+    private boolean isFirstObstacle(Path.Messages messages) {
+        return story.all(Path.Messages.class)
+                .filter(some -> some.end() != Path.End.IGNORED)
+                .min(Comparator.comparing(some -> some.fault() == null))
+                .filter(messages::equals)
+                .isPresent();
     }
 
     private VersionRow ofVersions(Copy.OfVersions claim) {
@@ -114,7 +131,7 @@ final class VersionRows {
             return told(claim, executed.again() ? Role.VIOLATION : Role.MARK, List.of(executed.node()),
                     node -> new Cell(node, FOLLOWED, Line.of(command.text()), Line.of(executed.again() ? "second time" : "first time")));
         } else if (claim instanceof Copy.Retried retried) {
-            return message(claim, new Arrow(operation.client(), List.of(retried.node()), false));
+            return message(claim, new Arrow(operation.client(), retried.node()));
         } else if (claim instanceof Copy.Believed believed) {
             List<Cell> cells = believed.nodes().stream()
                     .map(node -> new Cell(node, Role.VIOLATION, value(command, operation.value()), Line.of("Byzantine")))
@@ -138,11 +155,10 @@ final class VersionRows {
 
     private VersionRow heard(Copy.Heard heard, Operation read) {
         List<NodeId> current = HeldVersion.currentNodes(heard.replicas());
-        Command change = heard.change().command();
+        
         return new VersionRow(heard.atNanos(),
                 result(read) + " from a read quorum of " + heard.replicas().size() + ", in which "
-                        + (current.isEmpty() ? "no replica" : NodeId.list(current)) + " had "
-                        + (change == null ? "the new version" : change.text()) + ".",
+                        + (current.isEmpty() ? "no replica" : NodeId.list(current)) + " had the write.",
                 isWrong(read) ? Role.VIOLATION : Role.READ,
                 Stream.concat(
                                 heard.replicas().stream().map(held -> cell(held, read.command(), "answered")),
@@ -174,9 +190,10 @@ final class VersionRows {
                 .isPresent();
     }
 
-    private static String result(Operation read) {
+    private String result(Operation read) {
         String key = read.command().key();
-        return read.client() + (read.value().equals(Value.NIL) ? " got no value of " + key : " read " + key + " = " + Value.brief(read.value()));
+        Line value = value(read.command(), read.value());
+        return read.client() + (read.value().equals(Value.NIL) ? " got no value of " + key : " read " + value.prefix() + TextWidth.brief(value.text(), LETTERS_AT_MOST));
     }
 
     private VersionRow gone(Claim claim, List<NodeId> nodes, String how) {
@@ -188,7 +205,7 @@ final class VersionRows {
     }
 
     private VersionRow merge(Claim claim, NodeId from, NodeId to) {
-        return new VersionRow(claim.atNanos(), sentence(claim), Role.VIOLATION, List.of(), List.of(), new Arrow(from, List.of(to), false));
+        return new VersionRow(claim.atNanos(), sentence(claim), Role.VIOLATION, List.of(), List.of(), new Arrow(from, to));
     }
 
     private VersionRow told(Claim claim, Role role, List<NodeId> nodes, Function<NodeId, Cell> cell) {
@@ -224,7 +241,13 @@ final class VersionRows {
         return new Cell(held.node(), role, value(command, held.value()), Line.of(note));
     }
 
-    private static Line value(Command command, Value value) {
+    /** Of a larger set, only the item that the story follows. */
+    private Line value(Command command, Value value) {
+        Command change = story.first(Step.Acknowledged.class).map(told -> told.operation().command()).orElse(command);
+        Value item = change instanceof Command.Insert insert ? insert.item() : change instanceof Command.Remove remove ? remove.item() : null;
+        if (item != null && Value.items(value).size() > 2) {
+            return new Line(command.key() + " ", (Value.items(value).contains(item) ? "with " : "without ") + item.text());
+        }
         return value.equals(Value.NIL) ? Line.of("no value") : new Line(command.key() + " = ", Value.brief(value));
     }
 }
