@@ -126,12 +126,10 @@ class EveryClaimIsCheckedTest {
 
 
     private void sample(Sample sample) {
-        long t0 = System.nanoTime(); int n0 = unchecked.values().stream().mapToInt(List::size).sum(); //DEBUG
         Judged judged = Judgement.within(BUDGET, sample.simulated());
         Judged told = judged.run().history().operations().size() <= OPERATIONS_WITH_CAUSES ? StoryCauses.of(judged) : judged;
         Map<Class<?>, Integer> tried = new HashMap<>();
         Stream.concat(told.explained().stream(), told.limits().stream()).distinct().forEach(finding -> sample(sample.name(), told, finding, tried));
-        System.out.println("DBG " + (System.nanoTime() - t0) / 1000000 + " " + (n0 - unchecked.values().stream().mapToInt(List::size).sum()) + " " + sample.name() + " " + judged.run().events()); //DEBUG
     }
 
     private void sample(String name, Judged judged, Finding finding, Map<Class<?>, Integer> tried) {

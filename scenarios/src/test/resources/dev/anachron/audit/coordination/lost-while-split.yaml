@@ -1,6 +1,6 @@
 name: lost-while-split
 duration: 1500ms
-cluster: { protocol: quorum, nodes: 2, settings: { n: 2, w: 1, r: 1 } }
+cluster: { protocol: quorum, nodes: 2, settings: { replicas: 2, write-quorum: 1, read-quorum: 1 } }
 clients: [ { name: a, sees: [n1] }, { name: b, sees: [n2] } ]
 script:
   - { at: 100ms, client: a, add: { likes: 1 } }
