@@ -82,9 +82,6 @@ final class StepAuditor {
                     && belated.newer().command().key().equals(operation.command().key())
                     && belated.newer().version().precedes(operation.version())
                     && operation.invokedNanos() < belated.newer().invokedNanos();
-        } else if (step instanceof Step.Progress progress) {
-            return auditor.happened(progress.noted(), step) && progress.number() == number(operation)
-                    && ((Fact.Progress) progress.noted().fact()).client().equals(operation.client());
         }
         return new LockAuditor(auditor).isTrue(step);
     }

@@ -138,12 +138,12 @@ steps.offer(all.stream().filter(entry -> entry.is(Waited.class) && index.others(
 
 /** Whether the read's own rule explains the miss. It is no news that a transaction misses writes after its end. */
 private boolean isUnprotected(Edge miss) {
-boolean meanwhile = miss.from().isBefore(commit(miss.to())) && miss.to().isBefore(commit(miss.from()));
-return switch (guard(miss.from())) {
+boolean beforeCommit = miss.from().isBefore(commit(miss.to()));
+return miss.to().isBefore(commit(miss.from())) && switch (guard(miss.from())) {
 case SNAPSHOT -> snapshot(miss.from()).filter(snapshot -> TransactionCycle.isOlder(snapshot, commit(miss.to()))).isPresent();
-case READ_COMMITTED -> miss.to().isBefore(commit(miss.from()));
-case READ_UNCOMMITTED, SHORT_LOCK -> meanwhile;
-case FOUND_LOCKS -> meanwhile && miss.from().read(TransactionCycle.key(miss.to())).isEmpty();
+case READ_COMMITTED -> true;
+case READ_UNCOMMITTED, SHORT_LOCK -> beforeCommit;
+case FOUND_LOCKS -> beforeCommit && miss.from().read(TransactionCycle.key(miss.to())).isEmpty();
 case READ_LOCK, WRITE_LOCK -> false;
 };
 }
@@ -170,9 +170,9 @@ private boolean tellSplit(List<Edge> cycle) {
 for (int i = 0; i < cycle.size(); i++) {
 Edge in = cycle.get(i);
 Edge out = cycle.get((i + 1) % cycle.size());
-List<JournalEntry> parts = in.kind() == Dependency.Kind.EARLIER || out.kind() != Dependency.Kind.MISSED ? List.of()
+List<JournalEntry> parts = in.kind() == Dependency.Kind.EARLIER || in.kind() == Dependency.Kind.MISSED || out.kind() != Dependency.Kind.MISSED ? List.of()
 : Stream.of(in.to(), out.from()).flatMap(read -> snapshot(read).stream()).distinct().sorted(Comparator.comparingInt(JournalEntry::index)).toList();
-if (parts.size() == 2 && in.kind() != Dependency.Kind.MISSED) {
+if (parts.size() == 2) {
 parts.forEach(steps::tell);
 steps.conclude(at -> new SplitSnapshot(at, steps.took(parts.get(0)), steps.took(parts.get(1))));
 return true;

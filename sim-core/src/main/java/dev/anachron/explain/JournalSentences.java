@@ -83,7 +83,7 @@ case DEADLOCK -> "it was in a deadlock";
 case CHANGED -> others(abort) + " had committed a change of " + step.key() + " that was not in " + abort.who().name() + "'s snapshot";
 case DANGEROUS -> "it had missed a write of " + others(abort) + ", and the database had found a chain of two missed writes, which may be part of a cycle";
 case LOCKED -> "another transaction had locked an object that its commit needed";
-case TIME_OUT -> step.awaited().isEmpty() ? "its time-out at " + node(abort) + " ended"
+case TIME_OUT -> step.awaited().isEmpty() ? "its time-out at " + node(abort) + " had ended"
 : "its time-out ended before it " + (step.key().isEmpty() ? "had an answer from " + NodeId.list(step.awaited()) : "got the lock on " + step.key());
 case FORGOTTEN -> "a participant no longer had its earlier statements";
 case MAJORITY -> "a majority had decided so";

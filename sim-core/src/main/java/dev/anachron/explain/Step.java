@@ -132,7 +132,5 @@ public sealed interface Step extends Claim {
     record Completed(long atNanos, Operation operation, NodeId server, int number)
             implements Step, OfOperation {}
 
-    /** A transaction took a step. */
-    record Progress(long atNanos, Operation operation, int number, Noted noted)
-            implements Step, OfOperation {}
+    
 }

@@ -110,9 +110,6 @@ record StepSentences(Notation say) {
                             + say.name(done.server()) + ": " + operation.value().text() + "."
                     : say.name(done.server()) + " answered " + say.own(operation) + " with "
                             + Value.brief(operation.value()) + ".";
-        } else if (step instanceof Step.Progress progress) {
-            return "T" + progress.number() + " (" + client + ") "
-                    + ((Fact.Progress) progress.noted().fact()).what().text() + ".";
         }
         return client + " was told that " + operation.command().text()
                 + (operation.value().equals(Value.of(false))

@@ -57,7 +57,7 @@ if (from.operation.id() == to.operation.id()) { return Optional.empty(); }
 // A cycle is easiest to follow if both directions concern the same write.
 Optional<JournalEntry> missedBack = missed(to, from).map(Edge::to);
 return Stream.concat(seen(from, to), overwritten(from, to)).min(Comparator.comparing(edge -> !missedBack.equals(Optional.of(edge.from()))))
-.or(() -> earlier(from, to)).or(() -> missed(from, to));
+.or(() -> missed(from, to)).or(() -> earlier(from, to));
 }
 
 private static Stream<Edge> seen(TransactionAttempt writer, TransactionAttempt reader) {

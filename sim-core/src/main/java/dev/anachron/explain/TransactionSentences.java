@@ -57,7 +57,7 @@ return conclusion(claim) + ".";
 }
 
 private String conclusion(TransactionClaim claim) {
-if (claim instanceof NoSerialOrder order) { return "So no serial order fits: " + dependencies(order);
+if (claim instanceof NoSerialOrder order) { return "So the results fit " + noOrder(order) + ": " + dependencies(order);
 } else if (claim instanceof Missed missed) { return Notation.capitalised(rule(missed));
 } else if (claim instanceof SkewedSnapshot skew) { return "The snapshot was taken after that commit, but " + clocks(skew);
 } else if (claim instanceof SplitSnapshot split) { return split(split);
@@ -81,7 +81,12 @@ String undelivered(Undelivered lost) {
 return "the " + (lost.step().entry().is(Voted.class) ? "vote" : "decision") + " of " + say.name(lost.message().from()) + " did not reach " + say.name(lost.message().to());
 }
 
-static String dependencies(NoSerialOrder order) { return clauses(order.cycle().stream().map(TransactionSentences::dependency).toList()); }
+/** A cycle that needs real time may still be serializable. */
+static String noOrder(NoSerialOrder order) {
+return "no serial order" + (order.cycle().stream().anyMatch(edge -> edge.kind() == Dependency.Kind.EARLIER) ? " that respects real time" : "");
+}
+
+private static String dependencies(NoSerialOrder order) { return clauses(order.cycle().stream().map(TransactionSentences::dependency).toList()); }
 
 private static String dependency(Dependency edge) {
 String from = edge.from().who().name();
@@ -110,7 +115,7 @@ return switch (((Executed) missed.read().step()).guard()) {
 case SHORT_LOCK -> reader + " released its read lock right after the read" + meanwhile;
 case FOUND_LOCKS -> "at repeatable read a search locks only the objects that it finds" + meanwhile;
 case READ_UNCOMMITTED -> "at read uncommitted a read takes no lock" + meanwhile;
-default -> "at read committed a read takes no lock" + meanwhile;
+default -> "at read committed a read takes no lock" + (missed.commit().entry().isBefore(missed.read().entry()) ? ", so it did not wait for " + writer + "'s commit to reach " + missed.read().entry().node() : meanwhile);
 };
 }
 

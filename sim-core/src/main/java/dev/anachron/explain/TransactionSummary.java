@@ -53,7 +53,7 @@ return last(story, NoSerialOrder.class).map(this::anomaly)
 public Optional<String> cause(List<Claim> story) {
 return last(story, SkewedSnapshot.class).map(words::clocks)
 .or(() -> last(story, SplitSnapshot.class).map(words::split))
-.or(() -> last(story, Missed.class).map(missed -> TransactionSentences.rule(missed) + last(story, Unchecked.class).map(passed -> ", and " + TransactionSentences.validation(passed)).orElseGet(() -> missed.snapshot() == null ? "" : faults(story))))
+.or(() -> last(story, Missed.class).map(missed -> TransactionSentences.rule(missed) + last(story, Unchecked.class).map(passed -> ", and " + TransactionSentences.validation(passed)).orElseGet(() -> missed.snapshot() == null && missed.read().entry().isBefore(missed.commit().entry()) ? "" : faults(story))))
 .or(() -> last(story, DirtyRead.class).map(dirty -> "at read uncommitted a read sees writes before their commit"))
 .or(() -> last(story, Forgotten.class).map(lost -> words.forgetting(lost) + (lost.unflushed() ? "" : faults(story))))
 .or(() -> last(story, CommittedTwice.class).map(twice -> words.repetition(twice) + faults(story)))
@@ -69,7 +69,7 @@ List<Dependency> cycle = order.cycle();
 Dependency miss = cycle.stream().filter(edge -> edge.kind() == Dependency.Kind.MISSED).findFirst().orElse(null);
 String members = Enumerations.all(cycle.stream().map(Dependency::from).sorted(Comparator.comparingInt(one -> one.who().number())).map(steps::who).toList());
 if (cycle.size() > 2 || miss == null) {
-return members + " committed with results that fit no serial order";
+return members + " committed with results that fit " + TransactionSentences.noOrder(order);
 }
 Dependency back = cycle.get(1 - cycle.indexOf(miss));
 String reader = steps.who(miss.from());

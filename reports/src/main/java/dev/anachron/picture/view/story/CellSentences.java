@@ -123,9 +123,9 @@ static String of(Dependency edge) {
 String from = edge.from().who().name();
 String to = edge.to().who().name();
 return switch (edge.kind()) {
-case SEEN -> to + " saw " + from + "'s " + key(edge.from());
+case SEEN -> to + " saw " + from + "'s " + values(edge.from().entry().write().stream().toList());
 case OVERWRITTEN -> to + " wrote " + key(edge.from()) + " after " + from;
-case MISSED -> from + " missed " + to + "'s " + key(edge.to());
+case MISSED -> from + " missed " + to + "'s " + values(edge.to().entry().write().stream().toList());
 case EARLIER -> from + " ended before " + to + " began";
 };
 }

@@ -1,5 +1,11 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.explain.TransactionClaim.Named;
+import dev.anachron.spi.internal.TransactionStep.Applied;
+import dev.anachron.explain.TransactionClaim.Blocked;
+
+import org.jspecify.annotations.Nullable;
+
 import dev.anachron.picture.model.Anchor;
 import java.util.ArrayList;
 import dev.anachron.picture.model.Box;
@@ -29,7 +35,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim.OfTransaction;
 
-/** The steps of a story in rows, with a column for each transaction or, for two-phase commit, for each node. */
+/** The steps of a story in rows, with a column for each transaction. One in two-phase commit has a column per node. */
 final class Schedule {
 private static final Lettering HEAD = Lettering.plain(16, true);
 private static final Lettering TEXT = Lettering.plain(14, true);
@@ -37,12 +43,16 @@ private static final Lettering NOTE = Lettering.plain(14, false);
 private static final Lettering TIME = Lettering.muted(14);
 private static final double TOP = 32;
 private static final double ROOM = 346;
-private static final double CELL_AT_LEAST = 190;
+private static final double CELL_AT_LEAST = 185;
+private static final double COLUMN_AT_MOST = 600;
 
 private final Canvas canvas;
 private final Narrator narrator;
 private final List<Claim> story;
-private final boolean byNode;
+
+/** The transaction whose commit is shown node by node; null for none. */
+private final @Nullable Named distributed;
+
 private final List<String> columns;
 private final double left;
 private final double width;
@@ -57,20 +67,26 @@ Schedule(Canvas canvas, Narrator narrator, List<Claim> story, double width) {
 this.canvas = canvas;
 this.narrator = narrator;
 this.story = story;
-this.width = width;
-this.byNode = story.stream().anyMatch(claim -> claim instanceof Took took && took.entry().is(Voted.class));
-this.columns = story.stream().filter(this::isCell).map(OfTransaction.class::cast)
-.sorted(Comparator.comparingInt(one -> byNode ? (((Took) one).entry().is(Prepared.class) ? 0 : 1) : one.who().number())).map(this::column).distinct().toList();
+this.distributed = story.stream().filter(Took.class::isInstance).map(Took.class::cast).filter(took -> took.entry().is(Voted.class) || took.entry().is(Applied.class)).map(Took::who).findFirst().orElse(null);
+this.columns = story.stream().filter(this::isCell).map(OfTransaction.class::cast).sorted(Comparator.comparingInt(this::rank)).map(this::column).distinct().toList();
+this.width = Math.min(width, COLUMN_AT_MOST * columns.size());
 this.left = width > StoryDiagram.NARROW ? TIME.width(SimTime.moment(story.get(story.size() - 1).atNanos())) + 14 : 0;
-this.gap = columns.size() > 2 ? 36 : 100;
+this.gap = columns.size() > 3 ? 28 : columns.size() > 2 ? 56 : 100;
 this.staggered = cellWidth() < CELL_AT_LEAST;
 }
 
-private boolean isCell(Claim claim) { return byNode ? claim instanceof Took : claim instanceof OfTransaction; }
+private boolean isCell(Claim claim) { return claim instanceof OfTransaction one && (one instanceof Took || !one.who().equals(distributed)); }
 
-private String column(OfTransaction claim) {
-return byNode ? ((Took) claim).entry().node().name() : claim.who().name() + " (" + claim.operation().client() + ")";
+/** First the coordinator, then its participants, then the other transactions. */
+private int rank(OfTransaction claim) {
+return !claim.who().equals(distributed) ? claim.who().number() : ((Took) claim).entry().is(Prepared.class) ? -1 : 0;
 }
+
+private String column(OfTransaction claim) { return name(claim.who()) + node(claim); }
+
+private static String name(Named who) { return who.name() + " (" + who.operation().client() + ")"; }
+
+private String node(OfTransaction claim) { return claim.who().equals(distributed) ? " at " + ((Took) claim).entry().node() : ""; }
 
 private double cellWidth() { return (width - left + gap) / columns.size() - gap; }
 
@@ -101,7 +117,7 @@ cells.add(() -> cell((OfTransaction) claim, box));
 }
 if (!staggered) {
 heads();
-new ScheduleArrows(canvas, boxes).draw(story, byNode);
+new ScheduleArrows(canvas, boxes).draw(story);
 }
 cells.forEach(Runnable::run); // above the arrows that pass their columns
 return top + rows.size() * step;
@@ -137,7 +153,7 @@ canvas.line(new Style.Paint(Role.MARK, Pen.THIN), Segment.level(head.x(), head.r
 
 /** A fault spans all columns, unless it stops or starts one node that has its own. */
 private void band(Claim fault, Box row) {
-int own = byNode && fault instanceof Step.Processes some && some.nodes().size() == 1 ? columns.indexOf(some.nodes().get(0).name()) : -1;
+int own = distributed != null && fault instanceof Step.Processes some && some.nodes().size() == 1 ? columns.indexOf(name(distributed) + " at " + some.nodes().get(0)) : -1;
 Box box = own < 0 ? row : box(own, row.y(), row.height());
 String text = narrator.sentence(fault).text();
 canvas.box(new Style.Paint(Role.FAULT, Pen.PALE), box, text);
@@ -147,15 +163,17 @@ canvas.text(TEXT, Anchor.START, box.x() + 6, baseline(box), TextWidth.cut(text, 
 
 private void cell(OfTransaction claim, Box box) {
 CellSentences.Cell cell = CellSentences.of(claim);
-String prefix = (byNode && staggered ? column(claim) + ", " : "") + (byNode || staggered ? claim.who().name() + ": " : "");
+String prefix = staggered ? claim.who().name() + node(claim) + ": " : "";
 String text = TextWidth.cut(prefix + cell.text(), TEXT, box.width() - 12);
 String note = cell.note();
 Role role = cell.role();
 for (Claim other : story) {
 if (other instanceof SkewedSnapshot skew && skew.commit().equals(claim)) {
 note = "stamped " + SimTime.moment(Math.max(0, ((Committed) skew.commit().step()).time())) + " by " + skew.commit().entry().node();
+} else if (other instanceof Blocked blocked && blocked.first().equals(claim)) {
+note = "blocked for " + SimTime.length(blocked.untilNanos() - blocked.first().atNanos());
 } else if (other instanceof Forgotten lost && lost.step().equals(claim)) {
-note = lost.unflushed() ? "not flushed at " + lost.step().entry().node() : note;
+note = lost.unflushed() ? "not flushed to the disk" : note;
 role = Role.VIOLATION;
 }
 }

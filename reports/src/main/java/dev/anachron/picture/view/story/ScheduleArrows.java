@@ -34,15 +34,15 @@ import dev.anachron.picture.model.Role;
 
 /** The arrows between the cells of a {@link Schedule}: dependencies, waits, and the messages of two-phase commit. */
 record ScheduleArrows(Canvas canvas, Map<Took, Box> boxes) {
-void draw(List<Claim> story, boolean byNode) {
+void draw(List<Claim> story) {
 for (Claim claim : story) {
 if (claim instanceof NoSerialOrder order) { order.cycle().forEach(edge -> arrow(edge.from(), edge.to(), role(edge)));
 } else if (claim instanceof DirtyRead dirty) { arrow(dirty.write(), dirty.read(), Role.VIOLATION);
 } else if (claim instanceof Took took && took.step() instanceof Waited wait) {
 wait.blockers().forEach(blocker -> lastBefore(took, entry -> wait.held() && entry.attempt().equals(blocker) && entry.actions().stream().anyMatch(action -> action.key().equals(wait.target())))
 .ifPresent(holder -> arrow(took, holder, Role.INDETERMINATE)));
-} else if (claim instanceof Took took && byNode) { messages(took, story);
-} else if (claim instanceof Undelivered lost && byNode) { lost(lost); }
+} else if (claim instanceof Took took ) { messages(took, story);
+} else if (claim instanceof Undelivered lost ) { lost(lost); }
 }
 }
 

@@ -29,10 +29,10 @@ import dev.anachron.explain.TransactionClaim.Deadlock;
 import dev.anachron.explain.TransactionClaim.Blocked;
 import dev.anachron.picture.model.Role;
 
-/** The steps of transactions in columns, and beside them the cycle that they form or the conclusion. */
+/** The steps of transactions in columns, and beside them the cycle that they form . */
 final class TransactionDiagram {
 private static final Lettering HEAD = Lettering.plain(16, true);
-private static final Lettering TEXT = Lettering.plain(15, false);
+
 private static final double SIDE = 320;
 private static final double RADIUS = 19;
 
@@ -69,23 +69,17 @@ private Drawing drawing(String classes, double width, double height) {
 return canvas.drawing(new Style.Classes(classes), width, height + 2, "", narrator.sentences(story).stream().map(Evidence::text).collect(Collectors.joining(" ")));
 }
 
-/** Returns its lower end. */
+/** Draws the cycle, if there is one, and returns its lower end. */
 private double side(double x, double top) {
-double y = top;
+
 for (Claim claim : story) {
 if (claim instanceof NoSerialOrder order) {
 return cycle("Each must come before the next", order.cycle().stream().map(edge -> new Link(edge.from().who().name(), CellSentences.of(edge), ScheduleArrows.role(edge))).toList(), x, top);
 } else if (claim instanceof Deadlock deadlock) {
 return cycle("Deadlock: each waits for the next", deadlock.waits().stream().map(wait -> new Link(wait.who().name(), CellSentences.waiting(wait), Role.INDETERMINATE)).toList(), x, top);
-} else if (claim instanceof Blocked || claim instanceof Forgotten || claim instanceof DirtyRead || claim instanceof CommittedTwice) {
-for (String line : TextWidth.lines(narrator.sentence(claim).text(), TEXT, SIDE, 8)) {
-y += 21;
-canvas.text(TEXT, Anchor.START, x, y, line);
-}
-y += 12;
 }
 }
-return y;
+return top;
 }
 
 /** The transactions below each other, with an arrow back from the last to the first. */

@@ -1,0 +1,105 @@
+package dev.anachron.audit;
+
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.check.Verdict.Evidence;
+import java.nio.file.Files;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import java.util.List;
+import dev.anachron.explain.Narrator;
+import dev.anachron.load.Overrides;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.anachron.scenario.Scenario;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.run.Simulated;
+import dev.anachron.engine.Simulation;
+import dev.anachron.picture.view.story.StoryDiagram;
+import org.junit.jupiter.api.Test;
+import dev.anachron.explain.TransactionStories;
+import java.util.function.UnaryOperator;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import dev.anachron.engine.Run;
+import dev.anachron.load.Source;
+import dev.anachron.explain.Claim;
+import dev.anachron.library.Library;
+
+/** The stories of transactions are true, name their mechanism, and are drawn without overlaps. */
+@Tag("slow")
+class TransactionStoriesTest {
+private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/transactions");
+
+@ParameterizedTest(name = "{0}")
+@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                cross-deadlock           | on different nodes                   | T1 (a) waited at q & T2 (b) waited at p & T2 (b) was aborted & a gave up on T1
+                tx-short-locks           | released its read lock right after   | T1 (c2) began again, after 1 abort & T1 (c2) read a3=
+                clock-beyond-uncertainty | a clock that was 300 ms behind       | timestamp 0.806 s & respects real time
+                long-holder              | its own wait of 2 s                  | for the lock on x, which T1 held
+                deadlock                 | T2 waited for T1's lock on a         | found a deadlock, and aborted T1 (ann) & T1 (ann) began again
+                three-in-a-cycle         | T2 waited for T3's lock on c         | aborted T3 (eve)
+                first-committer          | not in T3's snapshot                 | The run had 3 aborts
+                participant-restarts     | no longer had its earlier statements | q crashed
+                dirty-read               | read uncommitted                     | aborted T1 (bob) & never committed
+                intermediate-read        | read uncommitted                     | changed again before its commit
+                read-skew                | a read takes no lock                 | T1 missed T2's write a=90
+                fuzzy-read               | a read takes no lock                 | T1 saw T2's write a=5
+                phantom                  | locks only the objects that it finds | searched for r* and found nothing
+                unchecked-append         | did not check for changes            | T2 missed T1's append of 2
+                split-snapshot           | no common snapshot                   | took a snapshot of q alone
+                coordinator-down         | the coordinator p had crashed        | to prepare & q voted & told q to abort
+                decision-cut-off         | the decision of p did not reach q    | p decided to commit
+                orphaned-lock            | coordinator p, which had crashed     | q dropped T1
+                chain-of-waits           | T2 itself waited for the locks of T1 | So eve was blocked
+                own-wait                 | one of its own statements            | So ann waited 2 s
+                unflushed-half           | lost power before it had flushed     | another of its writes took effect
+                committed-twice          | had not logged its first decision    | committed twice
+                write-skew               | snapshot isolation checks only       | T1 missed T2's write bob=0 & T2 missed T1's write alice=0
+                blocked-coordinator      | the coordinator bern had crashed     | The vote of rome did not reach bern
+                long-fork                | no common snapshot                   | T3 missed T4's write rome-y=1
+                """)
+void aStory(String name, String cause, String saidOnce) throws Exception {
+Judged judged = judged(name, 0, run -> run);
+List<Claim> story = judged.claims(judged.explained().get(0));
+
+assertThat(new Narrator(judged.dossier()).cause(story).orElseThrow()).contains(cause);
+String told = audited(judged, story);
+assertThat(saidOnce.split(" & ")).allSatisfy(words -> assertThat(told).containsOnlyOnce(words));
+}
+
+@Test
+void aVariantInWhichAllHeldShowsWhatKeptThePromise() throws Exception {
+Judged judged = judged("write-skew", 1, run -> run);
+
+assertThat(audited(judged, TransactionStories.ofScript(judged.dossier()))).contains("found a deadlock", "found 1, and skipped the rest");
+}
+
+@Test
+void withoutAJournalTheFactsAreTold() throws Exception {
+Judged judged = judged("read-skew", 0, run -> run.with(run.trace().withJournal(List.of())));
+
+assertThat(audited(judged, judged.claims(judged.explained().get(0)))).contains("T1 (eve) read b=110.");
+}
+
+private static String audited(Judged judged, List<Claim> story) {
+assertThat(story).allMatch(new Auditor(judged.dossier())::isTrue).isSortedAccordingTo(Comparator.comparingLong(Claim::atNanos));
+StoryDiagram diagram = StoryDiagram.of(judged, story).orElseThrow();
+assertThat(diagram.wide().height()).isLessThan(385);
+for (Drawing drawing : List.of(diagram.wide(), diagram.narrow())) {
+assertThat(drawing.omitted()).isEmpty();
+assertThat(drawing.texts()).allMatch(text -> drawing.texts().stream().filter(other -> other.box().overlaps(text.box())).count() == 1);
+}
+return new Narrator(judged.dossier()).sentences(story).stream().map(Evidence::text).collect(Collectors.joining("\n"));
+}
+
+private static Judged judged(String name, int number, UnaryOperator<Run> change) throws Exception {
+Path file = CASES.resolve(name + ".yaml");
+Scenario scenario = ScenarioLoader.load(Files.exists(file) ? new Source(name, Files.readString(file)) : new Library().find(name), Overrides.NONE).scenario();
+Scenario.Variant variant = scenario.variants().get(number);
+return Judgement.within(10_000, new Simulated(variant, change.apply(Simulation.run(variant.setup(), scenario.seed()))));
+}
+}
