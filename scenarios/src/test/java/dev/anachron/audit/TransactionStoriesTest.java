@@ -80,9 +80,14 @@ assertThat(audited(judged, TransactionStories.ofScript(judged.dossier()))).conta
 
 @Test
 void withoutAJournalTheFactsAreTold() throws Exception {
-Judged judged = judged("read-skew", 0, run -> run.with(run.trace().withJournal(List.of())));
+Judged judged = judged("read-skew", 0, TransactionStoriesTest::withoutJournal);
 
 assertThat(audited(judged, judged.claims(judged.explained().get(0)))).contains("T1 (eve) read b=110.");
+}
+
+/** As the protocol of a user would leave it. */
+static Run withoutJournal(Run run) {
+return new Run(run.seed(), run.simulatedNanos(), run.events(), run.history(), run.trace().withJournal(List.of()), run.messages(), run.faults(), run.draws(), run.states());
 }
 
 private static String audited(Judged judged, List<Claim> story) {
