@@ -1,5 +1,7 @@
 package dev.anachron.audit;
 
+import java.util.Objects;
+
 import java.util.ArrayList;
 import java.util.Collections;
 
@@ -71,10 +73,10 @@ final class PathAuditor {
                             .filter(one -> answers.by().contains(one.from())
                                     && response(one.message())
                                             .filter(answer -> answer.type()
-                                                    .equals(answers.answer().type()))
+                                                    .equals(answers.answer().type()) && (!(answer instanceof Response.Redirect to) || Objects.equals(to.leader(), ((Response.Redirect) answers.answer()).leader())))
                                             .isPresent())
                             .count()
-                    >= answers.count();
+                    >= answers.count() && within(Sent.class, claim).flatMap(one -> response(one.message()).stream()).anyMatch(answers.answer()::equals);
         } else if (claim instanceof Path.Unanswered requests) {
             return areUnanswered(requests);
         } else if (claim instanceof Path.Leaderless) {

@@ -10,16 +10,24 @@ import dev.anachron.base.SimTime;
 /** The clauses for what kept a request waiting, or a leader from being heard. */
 record ObstacleSentences(Notation say) {
 
-    /** At most this many of them, without those that repeat another one. */
-    String all(List<Claim> obstacles, int atMost) {
+    /** Without those that repeat another one. */
+ static List<Claim> distinct(List<Claim> obstacles) {
         boolean split = obstacles.stream().anyMatch(OutageClaim.Sides.class::isInstance);
         boolean impatient = obstacles.stream().anyMatch(OutageClaim.TimedOut.class::isInstance);
-        List<Path.SlowWork> slow = obstacles.stream().filter(Path.SlowWork.class::isInstance).map(Path.SlowWork.class::cast).toList();
-        List<String> clauses = obstacles.stream()
+        List<Path.SlowWork> slow = slowWork(obstacles);
+ return obstacles.stream()
                 .filter(one -> !(one instanceof Path.Messages some && ((split && Obstacles.isCut(some)) || (impatient && some.end() == Path.End.GIVEN_UP))))
                 .filter(one -> slow.indexOf(one) <= 0)
-                .limit(atMost)
-                .map(one -> one instanceof Path.SlowWork ? new PathSentences(say).work(slow) : clause(one))
+                .toList();
+ }
+
+ private static List<Path.SlowWork> slowWork(List<Claim> obstacles) {
+ return obstacles.stream().filter(Path.SlowWork.class::isInstance).map(Path.SlowWork.class::cast).toList();
+ }
+
+ String all(List<Claim> obstacles, int atMost) {
+ List<String> clauses = distinct(obstacles).stream().limit(atMost)
+                .map(one -> one instanceof Path.SlowWork ? new PathSentences(say).work(slowWork(obstacles)) : clause(one))
                 .toList();
         return clauses.size() < 2 ? String.join("", clauses) : String.join(", ", clauses.subList(0, clauses.size() - 1)) + ", and " + clauses.get(clauses.size() - 1);
     }

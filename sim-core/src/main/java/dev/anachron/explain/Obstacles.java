@@ -152,9 +152,10 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
                 .toList();
         SortedSet<NodeId> far = traffic.connected(beyond);
         List<NodeId> nodes = story.part.shard().nodes();
-        near.remove(client);
+        boolean torn = traffic.messages.byLink().stream().anyMatch(some -> isCut(some) && near.containsAll(some.by()) && near.containsAll(some.to()));
+ near.remove(client);
         int reached = (int) nodes.stream().filter(near::contains).count();
-        return reached == 0 || nodes.stream().noneMatch(far::contains) || !nodes.stream().allMatch(node -> near.contains(node) || far.contains(node))
+        return torn || reached == 0 || nodes.stream().noneMatch(far::contains) || !nodes.stream().allMatch(node -> near.contains(node) || far.contains(node))
                 ? Optional.empty()
                 : Optional.of(new OutageClaim.Sides(fromNanos(), toNanos(), client, List.copyOf(near), List.copyOf(far), reached, nodes.size()));
     }

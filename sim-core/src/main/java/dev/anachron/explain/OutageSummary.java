@@ -26,12 +26,18 @@ record OutageSummary(Notation say) implements Summary {
                 .or(() -> all(story, OutageClaim.Elections.class).findFirst().map(OutageClaim.Elections::typical).map(lost -> words.clause(lost) + trigger(lost.obstacles(), lost.atNanos(), story)));
     }
 
-    /** To be short, the wait is left out if a timer or a second stretch needs the words. */
+    /** Three clauses at most: an ordinary wait gives way to a timer, a third obstacle or a second stretch. */
  private String cause(Stretch longest, List<Claim> story) {
- String second = longest.obstacles().size() > 1 ? "" : second(longest, story);
- boolean timed = longest.obstacles().stream().skip(1).limit(1).anyMatch(one -> one instanceof OutageClaim.HeartbeatsWentOn || (one instanceof OutageClaim.TimedOut late && late.answerNanos() > late.longestNanos()));
- boolean plain = !second.isEmpty() && longest.obstacles().stream().anyMatch(one -> one instanceof Path.Stopped stopped && stopped.noMajority());
- return new OutageSentences(say).clause(longest, timed || plain ? 0 : 1, 2) + second;
+ OutageSentences words = new OutageSentences(say);
+ List<Claim> obstacles = ObstacleSentences.distinct(longest.obstacles());
+ long waits = longest.waits().stream().filter(Path.Waited.class::isInstance).count();
+ String second = obstacles.size() > 1 ? "" : second(longest, story);
+ boolean timed = obstacles.size() > 1 && obstacles.stream().anyMatch(one -> (one instanceof OutageClaim.HeartbeatsWentOn && waits == 0) || (one instanceof OutageClaim.TimedOut late && late.count() > 1));
+ boolean plain = !second.isEmpty() && obstacles.stream().anyMatch(one -> one instanceof Path.Stopped stopped && stopped.noMajority());
+ if (waits > 1 && !timed && !plain) {
+ return words.clause(longest, 2, 1) + second;
+ }
+ return words.clause(longest, timed || plain || obstacles.size() > 2 ? 0 : 1, 3) + second;
  }
 
  private String second(Stretch longest, List<Claim> story) {

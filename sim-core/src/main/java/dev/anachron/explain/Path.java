@@ -126,12 +126,8 @@ public sealed interface Path extends Claim {
         }
     }
 
-    /**
-     * No node led.
-     *
-     * @param shard empty in an undivided cluster
-     */
-    record Leaderless(long atNanos, long untilNanos, String shard) implements Path {}
+    /** No node led. */
+ record Leaderless(long atNanos, long untilNanos) implements Path {}
 
     
 

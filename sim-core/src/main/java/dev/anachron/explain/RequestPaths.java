@@ -36,7 +36,7 @@ import java.util.Deque;
 final class RequestPaths {
 
     private final NodeId client;
-    private final Interval outage;
+    final Interval outage;
 
     final WaitTimes waits = new WaitTimes();
 

@@ -101,11 +101,12 @@ final class StretchStory {
     private long rank(Path.Messages some, List<NodeId> asked) {
         NodeId from = some.by().get(0);
         NodeId to = some.to().get(0);
-        if (absent.contains(to)) {
+        // The wait ended without a message that took longer than all of it.
+ if (absent.contains(to) || (some.end() == Path.End.LATE && some.tookNanos() > finder.paths().outage.nanos() && !story.causes.known())) {
             return -1;
         } else if (from.equals(client) || to.equals(client)) {
             return waits.stream().anyMatch(one -> one instanceof Path.Waited || one instanceof Path.Refused) ? 3 : 0;
-        } else if (!nodes.contains(from) || !nodes.contains(to)) {
+        } else if (!Stream.of(from, to).allMatch(party -> nodes.contains(party) || asked.contains(party))) {
             return -1;
         } else if (waiting.contains(from) || waiting.contains(to)) {
             return waiting.contains(from) == waits.stream().anyMatch(Path.Waited.class::isInstance) ? 1 : 2;
@@ -119,11 +120,11 @@ final class StretchStory {
 
     /** Time-outs are a cause if they are too short for what is slow, if one of them took most of the time, or if nothing else is. */
     private void addTimeouts() {
-        boolean slow = obstacles.stream().anyMatch(one -> one instanceof Path.SlowWork || one instanceof OutageClaim.TimerDrift || (one instanceof Path.Messages some && some.end() == Path.End.LATE));
+        boolean slow = obstacles.stream().anyMatch(one -> one instanceof Path.SlowWork || (one instanceof Path.Messages some && some.end() == Path.End.LATE));
         boolean led = !finder.leaders().isEmpty();
         boolean replaced = story.timeline().leaderships().stream().anyMatch(next -> next.fromNanos() > time.fromNanos() && next.fromNanos() < time.toNanos() + time.nanos() / 2);
         timeouts.claim(time, nodes.stream().filter(node -> !absent.contains(node)).toList())
-                .filter(some -> 2 * some.shortestNanos() > time.nanos() ? !led || replaced : !led && some.count() > 2 && (slow || obstacles.isEmpty()))
+                .filter(some -> 2 * some.shortestNanos() > time.nanos() ? !led || replaced : !led && some.count() > 2 && (slow || (obstacles.isEmpty() && (some.answerNanos() > 0 || waits.stream().filter(Path.Waited.class::isInstance).count() < 2))))
                 .ifPresent(obstacles::add);
         if (obstacles.stream().anyMatch(one -> one instanceof Path.Messages some && some.end() == Path.End.GIVEN_UP)) {
             timeouts.claim(time, List.of(client)).ifPresent(obstacles::add);
@@ -142,7 +143,7 @@ final class StretchStory {
             return;
         }
         Collection<NodeId> refused = !waited ? List.of(client) : leaderless ? nodes : waiting;
-        finder.paths().refusals(time, refused).stream().filter(one -> finder.recurs(one) || (leaderless && waited && 4 * (one.atNanos() - time.fromNanos()) < time.nanos() && timeouts.claim(time, nodes).map(OutageClaim.TimedOut::count).orElse(0L) <= 3)).findFirst().ifPresent(obstacles::add);
+        finder.paths().refusals(time, refused).stream().filter(one -> finder.recurs(one) || (leaderless && waited && 4 * (one.atNanos() - time.fromNanos()) < time.nanos() && timeouts.claim(time, nodes).map(OutageClaim.TimedOut::count).orElse(0L) <= 3)).limit(leaderless && !absent.isEmpty() ? 2 : 1).forEach(obstacles::add);
     }
 
     /** It needs saying only if the trouble is with the leader, so that another one would have helped. */

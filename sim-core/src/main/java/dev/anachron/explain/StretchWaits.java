@@ -43,7 +43,8 @@ record StretchWaits(StoryBuilder story, NodeId client, Interval time, RequestPat
             refusal().or(this::putOff).ifPresent(waits::add);
         }
         if (waits.isEmpty()) {
-            waits.addAll(lasting(one -> one.node().equals(client)));
+            // The client itself, or its router.
+ waits.addAll(lasting(one -> one.party().equals(client) && !story.part.shard().nodes().contains(one.node()) && runs(one.node())));
         }
         if (waits.isEmpty()) {
             paths.kept(time, request -> story.timeline().stoppedNanos(request.to(), request.atNanos(), time.toNanos()) == 0).ifPresent(waits::add);
@@ -51,10 +52,10 @@ record StretchWaits(StoryBuilder story, NodeId client, Interval time, RequestPat
         return waits;
     }
 
-    /** Other nodes only wait for a leader, so its own wait says all. */
+    /** Other nodes only wait for a leader, so its own wait says all, unless it is a traitor. */
     private List<Path.Waited> lasting(Predicate<Reason> wanted) {
         List<Path.Waited> all = paths.waits.lasting(time, wanted);
-        List<Path.Waited> ofLeaders = all.stream().filter(one -> one.by().stream().anyMatch(this::leads)).toList();
+        List<Path.Waited> ofLeaders = all.stream().filter(one -> one.by().stream().anyMatch(node -> leads(node) && !story.trace().aftermath().liars().contains(node))).toList();
         return (ofLeaders.isEmpty() ? all : ofLeaders).stream().limit(WAITS_AT_MOST).toList();
     }
 
@@ -106,6 +107,6 @@ record StretchWaits(StoryBuilder story, NodeId client, Interval time, RequestPat
             sinceNanos = Math.max(sinceNanos, Math.min(led.toNanos(), time.toNanos()));
         }
         gaps.add(new Interval(sinceNanos, time.toNanos()));
-        return gaps.stream().filter(gap -> 2 * gap.nanos() > time.nanos()).findFirst().map(gap -> new Path.Leaderless(gap.fromNanos(), gap.toNanos(), story.part.shard().name()));
+        return gaps.stream().filter(gap -> 2 * gap.nanos() > time.nanos()).findFirst().map(gap -> new Path.Leaderless(gap.fromNanos(), gap.toNanos()));
     }
 }

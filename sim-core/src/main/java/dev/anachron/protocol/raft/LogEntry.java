@@ -1,5 +1,7 @@
 package dev.anachron.protocol.raft;
 
+import dev.anachron.base.MemberList;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
@@ -37,7 +39,7 @@ record LogEntry(Version version, Content content) implements RaftDurable {
      *
      * @param old the members before, while majorities of both are needed (joint consensus, section 6); else empty
      */
-    record Configuration(List<NodeId> members, List<NodeId> old) implements Content {
+    record Configuration(List<NodeId> members, List<NodeId> old) implements Content, MemberList {
         /** A configuration in which one majority is enough. */
         Configuration(List<NodeId> members) {
             this(members, List.of());

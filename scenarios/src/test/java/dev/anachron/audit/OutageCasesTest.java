@@ -1,0 +1,67 @@
+package dev.anachron.audit;
+
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.anachron.check.Verdict.Evidence;
+import java.nio.file.Files;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import java.util.List;
+import dev.anachron.explain.Narrator;
+import dev.anachron.load.Overrides;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.run.Simulated;
+import dev.anachron.run.blame.StoryCauses;
+import dev.anachron.picture.view.story.StoryDiagram;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.engine.Simulation;
+import dev.anachron.explain.Claim;
+import dev.anachron.load.Source;
+import dev.anachron.scenario.Scenario;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+
+/** Outages, slow operations and elections: the cause in the answer, and what the story must and must not say. */
+@Tag("slow")
+class OutageCasesTest {
+
+    private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/outages");
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            followers-disk-stall | n2 and n3 each needed 1.99 s for one write | The wait ended 3 ms after | busy
+            nemesis-pb           | later 2 of the 3 nodes (n1 and n3) were down | The causes are the crash at 1.700 s and the crash at 3.100 s | n2 and n3 each
+            pbft-mute-plus-crash | n4 was down, and n3, a traitor, sent nothing | 3 of the 4 replicas | refused
+            paxos-slow-wan       | a round trip of 802 ms was longer than the time-out | took 401 ms | no node led
+            fast-clock-follower  | were due only every 333 ms | timed out after 179 ms | asked for votes
+            session-read-waits   | AppendEntries messages from n1 to n3 were lost | I am behind | PreVote
+            hung-disk-story      | the heartbeats of n1 went on | did not stand for election | majority
+            two-of-five          | 3 of the 5 nodes (n1, n2 and n3) were down, which left no majority | for 3.21 s | RequestVote
+            slow-tail            | from n1 to n3 took 84 ms | waited for 3 of the replicas | no answer
+            primary-stall        | n1 needed 1.99 s for one write | without failover | of its backups
+            zab-slow-disk        | longer than the time-out of n1, n2 and n3 (200 ms) | 300 ms for one write | busy
+            frozen-followers     | timers of n2 and n3 stood still | timed out only after 2.11 s | majority
+            endless-stall        | faulty disks | No answer came later | end of the run
+            minority             | only 1 of the 3 nodes | n3 became leader | votes
+            impatient            | longer than the time-out of a (200 ms) | had given up | majority
+            lost-request         | one request from a to n1 was lost | no further request for 1.5 s | replicas
+            backup-jam           | from n3 to n1 were held back | all of its backups | paused
+            nobody-stands        | without failover | no node stood for election | timed out
+            overload             | n1 was busy | already repeated | disk
+            slow-leader          | n1 needed 80 ms for one write | took | majority
+            """)
+    void theStoryIsTrueAndNamesTheMechanism(String name, String cause, String said, String unsaid) throws Exception {
+        Scenario scenario = ScenarioLoader.load(new Source(name, Files.readString(CASES.resolve(name + ".yaml"))), Overrides.NONE).scenario();
+        Scenario.Variant variant = scenario.variants().get(0);
+        Judged judged = StoryCauses.of(Judgement.check(List.of(new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())))).get(0));
+        List<Claim> story = judged.claims(judged.unanswered().get(0));
+        Narrator narrator = new Narrator(judged.dossier());
+
+        assertThat(story).allMatch(new Auditor(judged.dossier())::isTrue);
+        assertThat(narrator.cause(story).orElseThrow()).contains(cause);
+        assertThat(narrator.sentences(story).stream().map(Evidence::text).collect(Collectors.joining("\n"))).contains(said).doesNotContain(unsaid);
+        assertThat(StoryDiagram.of(judged, story).orElseThrow().wide().omitted()).isEmpty();
+    }
+}
