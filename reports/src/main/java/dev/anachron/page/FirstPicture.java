@@ -30,7 +30,8 @@ public final class FirstPicture {
     public static Slide slide(PageView page) {
         VariantView shown = page.shown();
         String variant = page.variants().size() > 1 ? ", variant ‘" + shown.row().name() + "’" : "";
-        return new Slide(page.question(), page.answer(), shown.glance().drawing(), "Anachron · " + page.imprint().source() + variant);
+        String title = page.question().isEmpty() ? page.imprint().scenario() : page.question();
+        return new Slide(title, page.answer(), shown.glance().drawing(), "Anachron · " + page.imprint().source() + variant);
     }
 
     static SummaryPicture of(Judged judged, Recording recording, @Nullable Focus focus, VariantView.Why told, Subject subject, VariantHeadline mark) {

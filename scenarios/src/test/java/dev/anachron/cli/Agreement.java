@@ -89,7 +89,8 @@ final class Agreement {
         boolean back = mark.what().contains("older than before");
         if (back) { // which no measure counts
             expect(
-                    variant.glance().wide().contains(mark.brief()),
+                    // Only lanes, which have captions, count the errors of the whole run.
+                    variant.glance().captions().isEmpty() || variant.glance().wide().contains(mark.brief()),
                     name + "is marked " + mark.text() + ", which its picture does not say");
         } else if (COUNT.matcher(mark.value()).matches()) {
             expect(

@@ -1,5 +1,7 @@
 package dev.anachron.cli;
 
+import dev.anachron.picture.view.summary.SummaryPicture;
+
 import java.util.Comparator;
 import org.junit.jupiter.params.provider.CsvSource;
 import java.nio.file.Files;
@@ -39,6 +41,7 @@ class LanesTest {
     @CsvSource(delimiter = '|', textBlock = """
             geo-ryw           | copy of "hello" takes 400 ms | mia writes "hello" at us; mia reads nothing from au: old!; au gets the copy of "hello" after 400 ms
             held-copy         | copy of 2 is held for 600 ms | ann writes 2 at n1; bob reads 1 from n3: old!; n3 gets the copy of 2 after 600 ms
+            delayed-failover  | copy of "paid" takes 901 ms  | ?
             cut-link          | copy of 2 is lost            | ann writes 2 at n1; ann reads nothing from n3: old!
             lost-invalidation | Invalidate is lost           | editor writes 12 at origin; reader reads 10 from edge: old!
             """)
@@ -58,6 +61,21 @@ class LanesTest {
     @Test
     void aClientThatReachesAllIsBesideTheNodeThatItAsks() throws Exception {
         assertThat(names(picture(source("cut-follower")))).containsSubsequence("bob", "n9", "network cut", "n1", "ann");
+    }
+
+    @Tag("slow")
+    @Test
+    void theClientOfTheMajorityIsOnItsSide() throws Exception {
+        assertThat(names(picture(source("cap-partition")))).containsSubsequence("outside", "n4", "n5", "n1", "n2", "n3", "inside");
+    }
+
+    @Test
+    void aCutIsDrawnOnlyWhileItLasts() throws Exception {
+        SummaryPicture picture = page(source("healed-cut")).shown().glance();
+        int inStrip = 1;
+
+        assertThat(picture.captions()).hasSize(3);
+        assertThat(picture.wide().split("class=\"tape\"", -1).length - 1).isEqualTo(inStrip + 2);
     }
 
     @Test

@@ -124,9 +124,6 @@ final class FilmRecords {
         this.names = film.parties().stream().map(Film.Party::name).toList();
     }
 
-    PictureCause cause() {
-        return PictureCause.NONE;
-    }
 
 
     Film film() {

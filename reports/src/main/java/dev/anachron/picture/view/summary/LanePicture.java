@@ -1,6 +1,5 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.explain.Copy;
 
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.base.SimTime;
@@ -99,9 +98,7 @@ final class LanePicture {
         names(canvas, lanes, format.narrow());
         new MessageArrows(keyEvents, ofNodes, canvas, axis, lanes, enlarged, format.narrow())
                 .draw();
-        if (!keyEvents.has(Copy.Merged.class)) { // the arrow would cross the merge
-            order(canvas, axis, lanes, format);
-        }
+        order(canvas, axis, lanes, format);
         for (int i = 0; i < panels.size(); i++) {
             canvas.text(
                     Styles.MUTED,

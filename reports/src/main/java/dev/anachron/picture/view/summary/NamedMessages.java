@@ -54,9 +54,7 @@ record NamedMessages(KeyEvents keyEvents) {
         } else if (claim instanceof ConsensusClaim.Miscounted miscounted) {
             return delivery(miscounted.reply()).map(message -> new Named(message, name(message), "is wrongly counted"));
         
-        } else if (claim instanceof Copy.Merged merged) {
-            return delivery(merged.message())
-                    .map(message -> new Named(message, "copy with " + Captions.brief(merged.item().text()), ""));
+        
         } else if (claim instanceof Step.Stated stated && stated.noted().fact() instanceof Fact.Voted vote) {
             return keyEvents.messages().sentBy(stated.noted().cause()).stream()
                     .filter(message -> message.sent().to().equals(vote.candidate()))

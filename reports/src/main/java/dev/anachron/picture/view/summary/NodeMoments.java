@@ -134,11 +134,7 @@ final class NodeMoments {
         DrawnMessage message = first.message();
         String from = names(List.of(message.sent().from()));
         String to = names(List.of(message.sent().to()));
-        if (claim instanceof Copy.Merged merged) {
-            String caption = to + " merges " + from + "’s copy, which still has " + Captions.brief(merged.item().text());
-            moments.add(act(merged.atNanos(), message.input(), caption));
-            return;
-        }
+        
         if (claim instanceof Path.Refused) {
             moments.add(new Moment(message.endedNanos(), message.endedNanos(), Weight.MESSAGE, to + " refuses the " + first.name(), ""));
             return;

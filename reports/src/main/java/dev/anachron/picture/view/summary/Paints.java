@@ -39,7 +39,7 @@ public final class Paints {
             entry(Styles.HAS, PAPER, new Paint(Role.GRID, Pen.THIN)),
             entry(Styles.LEADS, fill(Role.LEADER)),
             entry(Styles.BELIEVES, PAPER, new Paint(Role.LEADER, Pen.DASHED)),
-            entry(Styles.QUEUE, fill(Role.FAINT)),
+            
             entry(Styles.MESSAGE, new Paint(Role.MARK, Pen.OUTLINE)),
             entry(Styles.MESSAGE.and(Styles.WRONG), new Paint(Role.VIOLATION, Pen.HEAVY)),
             entry(Styles.MINOR_MESSAGE, new Paint(Role.PLAIN, Pen.THIN)),

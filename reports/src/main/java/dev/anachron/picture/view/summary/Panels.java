@@ -115,7 +115,7 @@ final class Panels {
             return List.of(start);
         }
         // Earlier attempts matter only if the story tells of that time.
-        boolean told = keyEvents.claims().stream().anyMatch(claim -> claim.atNanos() >= from && claim.atNanos() < end.from());
+        boolean told = keyEvents.claims().isEmpty() || keyEvents.claims().stream().anyMatch(claim -> claim.atNanos() >= from && claim.atNanos() < end.from());
         return retry.isPresent() && !told ? List.of(end) : List.of(start, end);
     }
 

@@ -9,7 +9,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 
-import dev.anachron.explain.Copy;
 
 import dev.anachron.base.Command;
 import dev.anachron.picture.layout.Canvas;
@@ -268,7 +267,7 @@ final class StateBars {
                 cuts.addAll(List.of(tenure.fromNanos(), tenure.toNanos()));
             }
         }
-        keyEvents.claims(Copy.Merged.class).forEach(merge -> cuts.add(merge.atNanos()));
+        
         cuts.removeIf(at -> !panel.has(at));
         return cuts;
     }
@@ -282,16 +281,6 @@ final class StateBars {
                 .orElse(null);
         if (feat != null) {
             return new State(Standing.HAS, feat.decided(), false, feat, "");
-        }
-        Copy.Merged merge = keyEvents.claims(Copy.Merged.class).findFirst().orElse(null);
-        if (merge != null && axis.panel(at) == axis.panel(merge.atNanos())) {
-            boolean merges = merge.message().to().name().equals(records.name(party));
-            if (merges || merge.message().from().name().equals(records.name(party))) {
-                return new State(
-                        Standing.HAS,
-                        (merges && at < merge.atNanos() ? "no " : "") + merge.item().text(),
-                        false);
-            }
         }
         Optional<Held> now = held.stream()
                 .filter(one -> one.fromNanos() <= at && one.toNanos() > at)

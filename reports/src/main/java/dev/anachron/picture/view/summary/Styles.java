@@ -22,7 +22,6 @@ final class Styles {
     static final Classes HAS = new Classes("has");
     static final Classes LEADS = new Classes("leads");
     static final Classes BELIEVES = new Classes("believes");
-    static final Classes QUEUE = new Classes("queue");
     static final Classes MESSAGE = new Classes("letter");
     static final Classes MINOR_MESSAGE = new Classes("letter thin");
     static final Classes HEAD = new Classes("head");
