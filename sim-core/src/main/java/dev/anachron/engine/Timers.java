@@ -30,6 +30,7 @@ final class Timers {
         /** Whether it is due and waits for its process. */
         boolean waiting;
 
+        long localSetNanos;
         long localDueNanos;
         long dueNanos;
         /** When it would be due if no fault had changed the clock's speed since it was set. */
@@ -47,10 +48,23 @@ final class Timers {
             this.timer = timer;
         }
 
+        long lengthNanos() {
+            return localDueNanos - localSetNanos;
+        }
+
+        private boolean outlasts(Entry other) {
+            return lengthNanos() == other.lengthNanos()
+                    ? generation < other.generation
+                    : lengthNanos() > other.lengthNanos();
+        }
+
         private boolean isIdle() {
             return !armed && askedAtNanos == SimTime.NEVER;
         }
     }
+
+    /** A larger table belongs to an overloaded node, and is too costly to search after every handler. */
+    private static final int SEARCHED_SLOTS = 1024;
 
     private @Nullable Entry[] table = new Entry[8];
     private int size;
@@ -109,6 +123,21 @@ final class Timers {
         }
         armed.sort(Comparator.comparingLong(entry -> entry.generation));
         return armed;
+    }
+
+    /** The traced timer that was set for the longest time, and of several the first; null if none is known. */
+    @Nullable
+    Entry longest() {
+        if (table.length > SEARCHED_SLOTS) {
+            return null;
+        }
+        Entry longest = null;
+        for (Entry entry : table) {
+            if (entry != null && entry.armed && entry.timer.isTraced() && (longest == null || entry.outlasts(longest))) {
+                longest = entry;
+            }
+        }
+        return longest;
     }
 
     /** Removes all timers; their events in the queue are ignored. */
