@@ -44,8 +44,8 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
         } else if (claim instanceof Conclusion.Unwritten) {
             return afterIt && operation.isRead()
                     && changes().allMatch(one -> one.command() instanceof Command.Write write && !write.value().equals(operation.value()));
-        } else if (claim instanceof Conclusion.Unexplained odd) {
-            return afterIt && (odd.item() == null || operations().anyMatch(one -> names(one.command(), odd.item())));
+        } else if (claim instanceof Conclusion.Unexplained) {
+            return afterIt ;
         
         } else if (claim instanceof Conclusion.Returned returned) {
             return atItsEnd && hasReturned(returned.removal(), returned.item());
@@ -75,10 +75,6 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
         return isRival(before) && before.isRead() && before.returnedNanos() <= operation.invokedNanos();
     }
 
-    private static boolean names(Command command, @Nullable Value item) {
-        return (command instanceof Command.Insert insert && insert.item().equals(item))
-                || (command instanceof Command.Remove remove && remove.item().equals(item));
-    }
 
     private boolean isStale(Conclusion.Stale stale) {
         Operation change = stale.change().operation();

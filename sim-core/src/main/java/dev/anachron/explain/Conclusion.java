@@ -93,8 +93,7 @@ public sealed interface Conclusion extends Claim {
     record Altered(long atNanos, Operation operation) implements Conclusion, OfOperation {}
 
     /** A single copy could not have given an answer. */
-    record Unexplained(
-            long atNanos, Operation operation, @Nullable Value item)
+    record Unexplained(long atNanos, Operation operation)
             implements Conclusion, OfOperation {}
 
     /**

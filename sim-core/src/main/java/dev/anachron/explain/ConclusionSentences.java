@@ -152,7 +152,7 @@ record ConclusionSentences(Notation say) {
         } else if (conclusion instanceof Conclusion.Unwritten) {
             return "So " + client + " was told " + Notation.answer(operation, null)
                     + ", which no client had ever written.";
-        } else if (conclusion instanceof Conclusion.Unexplained unexplained) {
+        } else if (conclusion instanceof Conclusion.Unexplained) {
             if (operation.value() instanceof Value.Siblings siblings) {
                 return "So " + client + " got " + siblings.values().size() + " values of " + key
                         + ", where a single copy would have one.";
@@ -161,7 +161,7 @@ record ConclusionSentences(Notation say) {
                     + (!operation.isRead()
                             ? operation.command().text() + " → " + Value.brief(operation.value())
                             : found
-                                    ? Notation.answer(operation, unexplained.item())
+                                    ? Notation.answer(operation, null)
                                     : "that " + key + " had no value")
                     + ", which does not fit the other answers.";
         } else if (conclusion instanceof Conclusion.Empty empty) {

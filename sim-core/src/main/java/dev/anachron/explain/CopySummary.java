@@ -66,7 +66,7 @@ record CopySummary(Notation say) implements Summary {
         } else if (conclusion instanceof Conclusion.Altered altered) {
             return got(altered.operation(), null);
         } else if (conclusion instanceof Conclusion.Unexplained odd) {
-            return got(odd.operation(), odd.item())
+            return got(odd.operation(), null)
                     + (odd.operation().value() instanceof Value.Siblings
                             ? ", several values at once"
                             : ", which does not fit the other answers");

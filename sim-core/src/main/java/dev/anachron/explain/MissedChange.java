@@ -107,7 +107,7 @@ record MissedChange(@Nullable Change change, @Nullable Value item, Conclusion co
                 item,
                 isUnwritten(answer, history)
                         ? new Conclusion.Unwritten(answer.returnedNanos(), answer)
-                        : new Conclusion.Unexplained(answer.returnedNanos(), answer, item));
+                        : new Conclusion.Unexplained(answer.returnedNanos(), answer));
     }
 
     /** Whether the measured staleness of a read reaches back to a change. A story must not claim more. */

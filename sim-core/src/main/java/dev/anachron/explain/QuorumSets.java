@@ -45,11 +45,15 @@ record QuorumSets(StoryBuilder story, Change change) {
         if (having.contains(made.node())) {
             replicas.add(made.node());
         }
-        if (!traced || replicas.isEmpty() || !having.containsAll(replicas)) {
+        // A coordinator with a rival version may have counted itself, so the quorum is not known.
+        ReplicaState own = then.states.get(made.node());
+        boolean unsure = !having.contains(made.node()) && own != null
+                && own.versions(write.command().key()).stream().anyMatch(held -> held.position() >= write.version().position());
+        if (unsure || (then.gains.containsKey(made.node()) && !having.contains(made.node())) || !traced || replicas.isEmpty() || !having.containsAll(replicas)) {
             return false;
         }
         story.add(new Copy.Confirmed(acknowledged.atNanos(), write, made.node(), List.copyOf(replicas),
-                hinted.stream().filter(replicas::contains).toList(), others(then, replicas)));
+                hinted.stream().filter(replicas::contains).toList(), others(then, acknowledged.atNanos(), replicas)));
         return true;
     }
 
@@ -116,18 +120,19 @@ record QuorumSets(StoryBuilder story, Change change) {
                     .map(heard -> held(heard.replica(), heard.version(), versions))
                     .toList();
             story.add(new Copy.Heard(served.atNanos(), read, change, served.node(), replicas,
-                    others(then, HeldVersion.nodes(replicas))));
+                    others(then, served.atNanos(), HeldVersion.nodes(replicas))));
         }
     }
 
-    private List<HeldVersion> others(Copies then, Collection<NodeId> counted) {
+    /** A node that has crashed is left out, since it notes nothing if its disk is empty. */
+    private List<HeldVersion> others(Copies then, long atNanos, Collection<NodeId> counted) {
         VersionPresence versions = (VersionPresence) then.presence();
         List<NodeId> nodes = story.part.shard().nodes();
         List<HeldVersion> others = new ArrayList<>();
         for (NodeId node : nodes.size() > NODES_AT_MOST || versions.merges() ? List.<NodeId>of() : nodes) {
             ReplicaState state = then.states.get(node);
             List<Version> own = state == null ? List.of() : List.copyOf(state.versions(versions.key()));
-            if (!counted.contains(node) && (state == null || !state.keepsHint(change.version()))) {
+            if (!counted.contains(node) && story.timeline().crashes(node, 0).noneMatch(crash -> crash.fromNanos() <= atNanos) && (state == null || !state.keepsHint(change.version()))) {
                 others.add(held(node, own.isEmpty() ? Version.NONE : own.get(own.size() - 1), versions));
             }
         }

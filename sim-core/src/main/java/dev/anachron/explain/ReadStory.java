@@ -83,7 +83,7 @@ final class ReadStory {
             return story.end(sinceNanos, answer.returnedNanos(),
                     conclusion instanceof Conclusion.Unwritten
                             ? new Conclusion.Unwritten(story.latestNanos(0), answer)
-                            : new Conclusion.Unexplained(story.latestNanos(0), answer, missed.item()));
+                            : new Conclusion.Unexplained(story.latestNanos(0), answer));
         }
         Optional<Conclusion> repeated = RetryStory.tell(answer, blamed, missed, story);
         if (repeated.isPresent()) {
@@ -103,7 +103,7 @@ final class ReadStory {
                 .forEach(read -> tellOther(read, missed));
         tellExchange(missed.item());
         if (conclusion instanceof Conclusion.Unexplained odd) {
-            conclusion = new Conclusion.Unexplained(story.latestNanos(odd.atNanos()), answer, odd.item());
+            conclusion = new Conclusion.Unexplained(story.latestNanos(odd.atNanos()), answer);
         }
         return story.end(sinceNanos, answeredNanos, ending.apply(conclusion));
     }

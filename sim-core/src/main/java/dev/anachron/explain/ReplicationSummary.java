@@ -91,7 +91,7 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
                 .filter(one -> !nodes.contains(one.node()))
                 .map(one -> ", and " + tookOver(one))
                 .or(() -> story.first(Copy.Confirmed.class)
-                        .filter(write -> nodes.containsAll(write.replicas()))
+                        .filter(write -> nodes.size() == 1 && nodes.equals(write.replicas()))
                         .map(write -> ", and no other node had confirmed it"))
                 .orElse("");
         if (faults.needs(FaultType.POWER_CUT) && !faults.needs(FaultType.DISK)) {

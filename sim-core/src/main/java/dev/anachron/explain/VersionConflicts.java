@@ -18,7 +18,7 @@ record VersionConflicts(StoryBuilder story, Change change) {
     void tellStamps(Copy.Replaced replaced) {
         Optional<Stamp> held = Stamps.of(replaced.held().version(), replaced.atNanos(), story.trace());
         Optional<Stamp> by = Stamps.of(replaced.by().version(), replaced.atNanos(), story.trace());
-        if (held.isPresent() && by.isPresent() && (by.get().isTime() || !by.get().node().equals(held.get().node()))) {
+        if (held.isPresent() && by.isPresent() && (by.get().isTime() || by.get().version().compareTo(held.get().version()) > 0 || !by.get().node().equals(held.get().node()))) {
             tell(held.get(), by.get(), story);
         }
     }
