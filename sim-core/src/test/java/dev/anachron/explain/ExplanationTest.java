@@ -230,7 +230,7 @@ class ExplanationTest {
                         So write x=5 was lost: c1 had been told that it had been done, but in the end only n2 still has it, and the cluster goes on without it.
                         """);
         assertThat(explain(new LeaderCompleteness(), history, trace))
-                .contains("The log of n3 ended at 1@1, without entry 2@1.")
+                .contains("Its log lacked entry 2@1.")
                 .endsWith("So a leader lacked entry 2@1, which had been committed.\n");
     }
 
@@ -271,10 +271,10 @@ class ExplanationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        election-safety      | 1 n1 leader 1; 2 n2 leader 1                         | n1 became leader in term 1.; n2 became leader in term 1.; So term 1 had two leaders, and each could decide without the other.
+        election-safety      | 1 n1 leader 1; 2 n2 leader 1                         | n1 became leader in term 1.; n2 became leader in term 1.; So term 1 had two leaders.
         leader-append-only   | 1 n1 append 1@1 a; 2 n1 leader 2; 3 n1 truncate 1    | n1 became leader in term 2.; n1 removed the end of its log from index 1 on.; So the log of n1 did not only grow at its end.
         log-matching         | 1 n1 append 1@1 a; 2 n2 append 1@1 b                 | n1 put entry 1@1 (the 1st entry, made in term 1) into its log: a.; n2 put entry 1@1 into its log: b.; So two logs differ where they must be the same.
-        state-machine-safety | 1 n1 apply 1@1 a; 2 n2 apply 1@2 b                   | n1 applied entry 1@1 (the 1st entry, made in term 1): a.; n2 applied entry 1@2: b.; So two replicas executed different commands in the same place.
+        state-machine-safety | 1 n1 apply 1@1 a; 2 n2 apply 1@2 b                   | n1 applied entry 1@1 (the 1st entry, made in term 1): a.; n2 applied entry 1@2: b.; So n1 and n2 executed different entries at index 1: "a" of term 1, and "b" of term 2.
         """)
     void aBrokenInvariantIsToldByItsFacts(String invariant, String trace, String story) {
         Checker checker = Checkers.ALL.stream()
