@@ -39,7 +39,7 @@ class ConsensusStoriesTest {
             rollback                       | durability                | its disk no longer had it
             shorter-log                    | leader-completeness       | n2 voted for n3, whose log was behind & n3 became leader
             longest-log                    | durability                | although the voter n3 had a newer one
-            misplaced-entry                | log-matching              | n1's AppendEntries had it at index
+            misplaced-entry                | state-machine-safety      | n2's AppendEntries had it at index
             paxos-execute-past-gaps        | state-machine-safety      | although index 1 was next
             raft-accept-stale-term         | acknowledged-entries-stay | that message was of an earlier term
             raft-acknowledge-before-saving | acknowledged-entries-stay | and lost it in its crash & n2 crashed.

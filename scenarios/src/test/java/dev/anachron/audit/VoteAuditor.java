@@ -78,10 +78,10 @@ record VoteAuditor(ConsensusAuditor trace) {
 
     boolean isTrue(PassedOver claim) {
         Noted noted = claim.noted();
-        Fact.Voted vote = vote(claim.vote());
-        return noted.fact() instanceof Fact.Role role && role.leads() && vote != null && vote.epoch() == role.epoch()
-                && trace.before(noted, Noted.class).anyMatch(claim.vote()::equals) && isBehind(claim.own(), claim.voters())
-                && endsWith(trace.book(noted, noted.node()), claim.own()) && endsWith(trace.book(noted, claim.vote().node()), claim.voters());
+        
+        return noted.fact() instanceof Fact.Role role && role.leads() && (input(noted).filter(message -> message.from().equals(claim.voter())).isPresent()
+                || trace.before(noted, Noted.class).anyMatch(one -> one.node().equals(claim.voter()) && one.fact() instanceof Fact.Voted vote && vote.epoch() == role.epoch())) && isBehind(claim.own(), claim.voters())
+                && endsWith(trace.book(noted, noted.node()), claim.own()) && endsWith(trace.book(noted, claim.voter()), claim.voters());
     }
 
     private static boolean endsWith(Ledger.Book book, Version last) {
@@ -117,17 +117,17 @@ record VoteAuditor(ConsensusAuditor trace) {
     boolean isTrue(Quorum claim) {
         Fact.Append entry = claim.noted().fact() instanceof Fact.Chosen chosen ? new Fact.Append(chosen.proposal(), chosen.value()) : Ledger.entry(claim.noted().fact());
         Map<Long, Set<NodeId>> ballots = new TreeMap<>();
-        Set<NodeId> others = new TreeSet<>();
+        
         for (Noted noted : Stream.concat(trace.before(claim.noted(), Noted.class), Stream.of(claim.noted())).toList()) {
             if (entry != null && noted.fact() instanceof Fact.Accepted one && one.proposal().position() == entry.entry().position() && one.value().equals(entry.content())) {
                 ballots.computeIfAbsent(one.proposal().epoch(), unused -> new TreeSet<>()).add(noted.node());
-                others.add(noted.node());
+                
             }
         }
-        claim.acceptors().forEach(others::remove);
+        
         return claim.nodes() == trace.nodes().size()
                 && List.copyOf(ballots.getOrDefault(claim.ballot(), Set.of())).equals(claim.acceptors())
-                && List.copyOf(others).equals(claim.others())
+                
                 && (2 * claim.acceptors().size() > claim.nodes() || ballots.values().stream().allMatch(some -> some.size() <= claim.acceptors().size()))
                 && claim.upon().equals(input(claim.noted()).filter(one -> trace.nodes().contains(one.from())).map(one -> one.message().type()).orElse(""));
     }

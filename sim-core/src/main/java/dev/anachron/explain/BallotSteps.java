@@ -95,6 +95,6 @@ final class BallotSteps {
         long best = byBallot.entrySet().stream().reduce((one, later) -> 2 * one.getValue().size() > facts.nodes() || one.getValue().size() > later.getValue().size() ? one : later).map(Map.Entry::getKey).orElse(ballot(decision));
         List<NodeId> acceptors = List.copyOf(byBallot.getOrDefault(best, new TreeSet<>()));
         return new Quorum(decision.atNanos(), decision, facts.trigger(decision).map(message -> message.message().type()).orElse(""), best, acceptors,
-                byBallot.values().stream().flatMap(Set::stream).filter(node -> !acceptors.contains(node)).distinct().sorted().toList(), facts.nodes());
+                 facts.nodes());
     }
 }

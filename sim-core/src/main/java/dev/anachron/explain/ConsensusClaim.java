@@ -95,8 +95,8 @@ public sealed interface ConsensusClaim extends Claim {
     /** A node appended an entry at another index than the one that it had in the message. */
     record Misplaced(long atNanos, Noted noted, Delivered message, long index) implements ConsensusClaim, Decision {}
 
-    /** A node began to lead, although another one that had voted or stood in that epoch had a log with a later last entry. */
-    record PassedOver(long atNanos, Noted noted, Noted vote, Version own, Version voters) implements ConsensusClaim, Decision {}
+    /** A node was appointed to lead, although the node that did so, or a voter of that epoch, had a log with a later last entry. */
+    record PassedOver(long atNanos, Noted noted, NodeId voter, Version own, Version voters) implements ConsensusClaim, Decision {}
 
     /** A node that had executed its log up to this index executed another entry than the next, or installed an older snapshot. */
     record OutOfOrder(long atNanos, Noted noted, long applied) implements ConsensusClaim, Decision {}
@@ -111,9 +111,8 @@ public sealed interface ConsensusClaim extends Claim {
      * When a node decided or accepted a value, this was its first ballot with a majority, or else the one with most acceptors.
      *
      * @param upon the type of the message that the node was handling; empty for none
-     * @param others the nodes that had accepted it only in other ballots
      */
-    record Quorum(long atNanos, Noted noted, String upon, long ballot, List<NodeId> acceptors, List<NodeId> others, int nodes) implements ConsensusClaim, Decision {
+    record Quorum(long atNanos, Noted noted, String upon, long ballot, List<NodeId> acceptors,  int nodes) implements ConsensusClaim, Decision {
         boolean byMinority() {
             return 2 * acceptors.size() <= nodes;
         }

@@ -75,7 +75,7 @@ record ConsensusSentences(Notation say) {
         } else if (claim instanceof VotedForOlderLog vote) {
             words = " voted for " + candidate(noted) + ", whose log was behind its own: it " + (vote.candidates().equals(Version.NONE) ? "was empty" : "ended with " + say.entry(vote.candidates())) + ", and its own ended with " + say.entry(vote.own());
         } else if (claim instanceof PassedOver over) {
-            words = " was chosen to lead with a log up to index " + over.own().position() + " of " + era(over.own().epoch()) + ", although the voter " + say.name(over.vote().node()) + " had a newer one, up to index " + over.voters().position() + " of " + era(over.voters().epoch());
+            words = " was chosen to lead with a log up to index " + over.own().position() + " of " + era(over.own().epoch()) + ", although the voter " + say.name(over.voter()) + " had a newer one, up to index " + over.voters().position() + " of " + era(over.voters().epoch());
         } else if (claim instanceof Miscounted wrong) {
             words = miscounted(wrong) + (wrong.flaw() == Miscounted.Flaw.OLD ? ", sent at " + SimTime.moment(wrong.askedNanos()) : "");
         } else if (claim instanceof Members members) {
@@ -141,7 +141,7 @@ record ConsensusSentences(Notation say) {
         }
         return say.name(noted.node()) + " decided " + what + upon(quorum) + ". " + (quorum.acceptors().isEmpty() ? "No node had accepted it"
                 : (quorum.byMinority() ? "Only " : "") + say.names(quorum.acceptors()) + " had accepted it" + where
-                + (quorum.byMinority() && !quorum.others().isEmpty() ? ", and " + say.names(quorum.others()) + " in another " + say.era() : ""));
+                );
     }
 
     static String upon(Quorum quorum) {

@@ -42,6 +42,8 @@ import dev.anachron.explain.ConsensusClaim.Decision;
 
 /** Sums up a story about how nodes elected, proposed, accepted and committed. */
 record ConsensusSummary(Notation say) implements Summary {
+    private static final int FAULTS_AT_MOST = 4;
+
 
 
     @Override
@@ -77,7 +79,7 @@ record ConsensusSummary(Notation say) implements Summary {
                 .or(() -> ofQuorums(story))
                 
                 .or(() -> story.first(RuleBroken.class).map(RuleBroken::step).filter(step -> !step.isEmpty()))
-                .map(mechanism -> new FaultSummary(say).appendedTo(mechanism, story));
+                .map(mechanism -> needsManyFaults(story) ? mechanism : new FaultSummary(say).appendedTo(mechanism, story));
     }
 
     private ConsensusSentences words() {
@@ -89,7 +91,7 @@ record ConsensusSummary(Notation say) implements Summary {
     }
 
     private Optional<String> ofWrongStep(Claims story) {
-        return story.first(Forgot.class).filter(forgot -> !isPowerCut(forgot, story)).map(this::forgot)
+        return story.first(Forgot.class).filter(forgot -> !isPowerCut(forgot, story)).map(forgot -> forgot(forgot, story))
                 .or(() -> story.first(VotedTwice.class).map(twice -> node(twice) + (twice.restarted() ? " forgot its vote in a restart, and" : "") + " voted for both "
                         + words().candidate(twice.first()) + " and " + words().candidate(twice.noted()) + " in one " + say.era()))
                 .or(() -> story.first(VotedForOlderLog.class).map(vote -> node(vote) + " voted for " + say.name(NodeFacts.candidate(vote.noted())) + ", whose log was behind its own"))
@@ -106,8 +108,8 @@ record ConsensusSummary(Notation say) implements Summary {
         return forgot.saved() && story.has(Copy.Gone.class) && story.has(Copy.Made.class) && story.all(Step.Fault.class).noneMatch(fault -> fault.event().description().type() == FaultType.DISK);
     }
 
-    private String forgot(Forgot forgot) {
-        String what = words().value(forgot.noted());
+    private String forgot(Forgot forgot, Claims story) {
+ String what = story.has(Conclusion.Lost.class) && !(forgot.noted().fact() instanceof Fact.Snapshot) ? "it" : words().value(forgot.noted());
         return forgot.saved()
                 ? node(forgot) + " had acknowledged " + what + ", but its disk no longer had it after a crash"
                 : node(forgot) + " acknowledged " + what + " before saving it, and then crashed";
@@ -144,7 +146,7 @@ record ConsensusSummary(Notation say) implements Summary {
 
     private Optional<String> minority(Claims story) {
         return story.all(Quorum.class).filter(one -> one.noted().fact() instanceof Fact.Chosen && one.byMinority() && !one.acceptors().isEmpty()).findFirst()
-                        .map(few -> node(few) + " decided a value that only " + ConsensusSentences.share(few.acceptors().size(), few.nodes()) + " had accepted" + (few.others().isEmpty() ? "" : " in any one " + say.era()));
+                        .map(few -> node(few) + " decided a value that only " + ConsensusSentences.share(few.acceptors().size(), few.nodes()) + " had accepted in one " + say.era());
     }
 
     private String omitted(Reported report, Proposed next, Claims story) {
@@ -173,4 +175,10 @@ record ConsensusSummary(Notation say) implements Summary {
                 : Optional.of(String.join(", ", lists) + ", and two quorums had no node in common");
     }
 
+
+    /** Many faults only set the stage for a mistake, unless one of them damaged data. */
+    private static boolean needsManyFaults(Claims story) {
+        return story.all(Conclusion.Cause.class).flatMap(cause -> cause.ways().stream().limit(1))
+                .anyMatch(way -> way.faults().size() + way.clocks().size() > FAULTS_AT_MOST && way.faults().stream().noneMatch(fault -> fault.description().lies()));
+    }
 }

@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import java.util.Set;
+import java.util.TreeSet;
+
 import java.util.ArrayList;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.check.Dossier;
@@ -28,6 +31,10 @@ final class EntryHistory implements ClusterTimeline.Observer {
     private final SortedMap<NodeId, Noted> holders = new TreeMap<>();
 
     private final Map<NodeId, Long> crashNanos = new TreeMap<>();
+    
+    /** Nodes that have started without the entry. Their loss is certain only at their next fact, which may come much later. */
+    private final Set<NodeId> startedWithout = new TreeSet<>();
+
     private final List<Noted> electedWithout = new ArrayList<>();
 
     final List<Loss> losses = new ArrayList<>();
@@ -64,12 +71,15 @@ final class EntryHistory implements ClusterTimeline.Observer {
         presence.take(noted, state, holders.containsKey(node));
         if (presence.has(state)) {
             holders.putIfAbsent(node, noted);
-            if (VoteSteps.isVote(noted)) {
+ startedWithout.remove(node);
+            if (noted.fact() instanceof Fact.Voted) {
                 votes.add(noted);
             } else if (commit == null && presence.isLogged(state)) {
                 commit = committed(noted, state);
             }
-        } else if (!starting) {
+        } else if (starting) {
+ startedWithout.add(node);
+ } else {
             lose(node, noted.atNanos(), noted);
             if (Roles.leads(noted.fact())) {
                 electedWithout.add(noted);
@@ -84,7 +94,7 @@ final class EntryHistory implements ClusterTimeline.Observer {
         }
         Fact.Append top = state.entry(index);
         boolean old = noted.fact() instanceof Fact.Commit && state.leads() && top != null && top.entry().epoch() < state.term();
-        return new Committed(noted.atNanos(), noted, entry, state.term(), old, List.copyOf(holders.keySet()), nodes);
+        return new Committed(noted.atNanos(), noted, entry, state.term(), old, holders(), nodes);
     }
 
     @Override
@@ -104,7 +114,11 @@ final class EntryHistory implements ClusterTimeline.Observer {
     private void lose(NodeId node, long atNanos, @Nullable Noted by) {
         Noted stored = holders.remove(node);
         if (stored != null) {
-            losses.add(new Loss(atNanos, stored, by, List.copyOf(holders.keySet())));
+            losses.add(new Loss(atNanos, stored, by, holders()));
         }
+    }
+
+    private List<NodeId> holders() {
+        return holders.keySet().stream().filter(node -> !startedWithout.contains(node)).toList();
     }
 }

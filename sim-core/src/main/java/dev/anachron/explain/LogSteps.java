@@ -51,6 +51,9 @@ record LogSteps(NodeFacts facts) {
             successor.flatMap(election -> wrongChoice(election, history).or(() -> misplaced(election, entry.entry().position()))).ifPresent(steps::add);
             elected.flatMap(voting::shortfall).ifPresent(steps::add);
             Optional.ofNullable(commit).flatMap(this::shortfall).ifPresent(steps::add);
+            if (new Claims(steps).has(ConsensusClaim.Members.class)) {
+                Stream.concat(successor.stream(), Stream.ofNullable(commit).map(Committed::noted)).forEach(one -> facts.members(one).ifPresent(steps::add));
+            }
         }
         if (steps.isEmpty() && commit != null && commit.old()) {
             successor.flatMap(election -> newerEntry(election, entry)).ifPresent(steps::add);
@@ -150,10 +153,7 @@ record LogSteps(NodeFacts facts) {
 
     private Optional<Claim> wrongChoice(Noted election, EntryHistory history) {
         VoteSteps voting = new VoteSteps(facts);
-        return history.votes.stream()
-                .filter(vote -> NodeFacts.epoch(vote) == NodeFacts.epoch(election) && vote.cause() < election.cause())
-                .<Claim>flatMap(vote -> NodeFacts.candidate(vote).equals(election.node()) ? voting.forOlderLog(vote).stream() : voting.passedOver(election, vote).stream())
-                .findFirst();
+        return voting.votes(election).stream().filter(history.votes::contains).<Claim>flatMap(vote -> voting.forOlderLog(vote).stream()).findFirst().or(() -> voting.passedOver(election));
     }
 
     Optional<OutOfOrder> outOfOrder(Noted noted) {
@@ -184,7 +184,7 @@ record LogSteps(NodeFacts facts) {
         if (!log.leads()) {
             return Optional.empty();
         } else if (facts.upTo(served).anyMatch(noted -> Roles.leads(noted.fact()) && NodeFacts.epoch(noted) > log.term())) {
-            return new Replies(served.node(), served, facts.part()).askedBefore(askedNanos, served, node -> true);
+            return new Replies(served.node(), served, facts.part()).askedBefore(askedNanos, served, node -> true).filter(ConsensusClaim.Miscounted::decided);
         }
         return log.lastEntry().epoch() > 0 && log.applied().epoch() < log.term() && log.lastInState() < log.lastIndex()
                 ? Optional.of(new Unready(served.atNanos(), served, log.term()))

@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import dev.anachron.trace.TraceEvent.Delivered;
+import java.util.stream.Stream;
+
 import dev.anachron.explain.ConsensusClaim.PassedOver;
 
 import java.util.ArrayList;
@@ -73,7 +76,7 @@ record VoteSteps(NodeFacts facts) {
         return steps;
     }
 
-    static boolean isVote(Noted noted) {
+    private static boolean isVote(Noted noted) {
         return noted.fact() instanceof Fact.Voted || (noted.fact() instanceof Fact.Role role && role.kind() == RoleKind.CANDIDATE);
     }
 
@@ -96,10 +99,16 @@ record VoteSteps(NodeFacts facts) {
     }
 
     /** For protocols in which the winner of an election appoints the leader. */
-    Optional<PassedOver> passedOver(Noted election, Noted vote) {
+    Optional<PassedOver> passedOver(Noted election) {
+        List<Noted> votes = facts.upTo(election).filter(noted -> noted.fact() instanceof Fact.Voted vote && vote.epoch() == NodeFacts.epoch(election)).toList();
+        NodeId winner = facts.trigger(election).map(Delivered::from).orElse(election.node());
+        if (winner.equals(election.node()) || votes.stream().noneMatch(vote -> vote.node().equals(election.node()) && NodeFacts.candidate(vote).equals(winner))) {
+            return Optional.empty();
+        }
         Version own = facts.before(election, election.node()).lastEntry();
-        Version voters = facts.before(election, vote.node()).lastEntry();
-        boolean appointed = votes(election).isEmpty() && facts.trigger(election).filter(message -> message.from().equals(NodeFacts.candidate(vote))).isPresent();
-        return appointed && UP_TO_DATE.compare(own, voters) < 0 ? Optional.of(new PassedOver(election.atNanos(), election, vote, own, voters)) : Optional.empty();
+        return Stream.concat(Stream.of(winner), votes.stream().map(Noted::node))
+                .map(voter -> new PassedOver(election.atNanos(), election, voter, own, facts.before(election, voter).lastEntry()))
+                .filter(over -> UP_TO_DATE.compare(own, over.voters()) < 0)
+                .findFirst();
     }
 }

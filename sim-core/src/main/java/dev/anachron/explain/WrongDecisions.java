@@ -98,7 +98,7 @@ record WrongDecisions(NodeFacts facts, Claims story) {
         if (step instanceof Step.Stated stated) {
             Noted noted = stated.noted();
             return story.all(Decision.class).anyMatch(one -> one.noted().equals(noted) && !(one instanceof Miscounted))
-                    || (noted.fact() instanceof Fact.Voted && !story.has(VotedTwice.class) && story.has(Elected.class));
+                    || (noted.fact() instanceof Fact.Voted && !story.has(VotedTwice.class) && story.has(Decision.class));
         } else if (step instanceof Copy.Gone gone) {
             return (gone.event() instanceof Noted && (story.has(Proposed.class) || (story.has(Elected.class) && !story.first(Copy.Gone.class).equals(Optional.of(gone))))) || story.all(Removed.class).anyMatch(one -> one.noted().equals(gone.event()) && gone.nodes().size() == 1);
         } else if (step instanceof Copy.Made || step instanceof Copy.Holders) {
@@ -109,6 +109,6 @@ record WrongDecisions(NodeFacts facts, Claims story) {
         } else if (step instanceof Copy.ElectedWithout) {
             return story.all(Elected.class).anyMatch(one -> one.lacked() != null);
         }
-        return step instanceof Step.Outdated ? story.has(Removed.class) || story.has(Miscounted.class) || story.has(Quorum.class) : step instanceof Copy.InPlace && story.has(Quorum.class);
+        return step instanceof Step.Outdated ? story.has(Miscounted.class) || story.has(Quorum.class) : step instanceof Copy.InPlace && story.has(Quorum.class);
     }
 }

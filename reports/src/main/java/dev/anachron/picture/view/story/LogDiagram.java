@@ -25,6 +25,7 @@ final class LogDiagram {
     private static final Lettering PLAIN = Lettering.plain(14, false);
     private static final Lettering BOLD = Lettering.plain(14, true);
     private static final Lettering MUTED = Lettering.muted(14);
+    private static final Lettering WRONG = Lettering.of(14, false, Role.VIOLATION);
     private static final double LINE = 18;
     private static final double GAP = 22;
     private static final double MARGIN = 4;
@@ -138,7 +139,7 @@ final class LogDiagram {
             draw(row, x, y);
             y += rowHeight;
         }
-        return write(TextWidth.lines(table.caption(), PLAIN, panel, CAPTION_LINES), PLAIN, x, y + 2);
+        return write(TextWidth.lines(table.caption(), PLAIN, panel, CAPTION_LINES), table.wrong() ? WRONG : PLAIN, x, y + 2);
     }
 
     private void draw(LogTable.Row row, double x, double top) {

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.explain.ConsensusClaim;
+
 import java.util.Comparator;
 import java.util.List;
 import dev.anachron.base.NodeId;
@@ -50,7 +52,7 @@ final class LogMoments {
     /** The wrong step comes first, then the decisions around it, then how it began and ended. */
     private static int rank(Claim step, Claims story) {
         if (step instanceof Members) {
-            return 2;
+ return 1;
         } else if (step instanceof Proposed) {
             return story.has(SameBallot.class) ? 2 : 1;
         } else if (step instanceof Decision || step instanceof Reported || step instanceof Copy.ElectedWithout) {
@@ -111,4 +113,16 @@ final class LogMoments {
                 .map(Version::position).orElse(0L);
     }
 
+
+    /** Whether a step is wrong by itself, and not only the result of another one. */
+    static boolean isMistake(Claim step, Claims story) {
+        if (step instanceof Committed commit) {
+            return commit.old() && story.all(Decision.class).allMatch(one -> one instanceof Committed || one instanceof ConsensusClaim.Elected);
+        } else if (step instanceof Proposed) {
+            return story.all(Reported.class).anyMatch(Reported::listed);
+        } else if (step instanceof Forgot forgot) {
+            return !forgot.saved();
+        }
+        return step instanceof Decision && !(step instanceof ConsensusClaim.Elected || step instanceof ConsensusClaim.Quorum || step instanceof Members);
+    }
 }

@@ -10,8 +10,9 @@ import dev.anachron.picture.model.Role;
  * @param faults those since the step before
  * @param columns their headings
  * @param subject the column that the story is about
+ * @param wrong whether the step is the mistake
  */
-record LogTable(long atNanos, String faults, List<String> columns, int subject, List<Row> rows, String caption) {
+record LogTable(long atNanos, String faults, List<String> columns, int subject, List<Row> rows, String caption, boolean wrong) {
     /**
      * One node.
      *

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.explain.ConsensusClaim;
+
 import java.util.ArrayList;
 import dev.anachron.trace.ClusterTimeline;
 import java.util.stream.Collectors;
@@ -89,7 +91,7 @@ final class LogTables {
         }
         return ballots
                 ? "Each row shows the " + era + " and the value that a node accepted last. A thick frame: it has decided that value."
-                : "Each row is a log, with the index above it. Each entry shows the " + era + " in which it was made: 5@2 is index 5, " + era + " 2. A thick frame: the node has committed it.";
+                : "Each row is a log, with the index above it. Each entry shows the " + era + " in which it was made: 5@2 is index 5, " + era + " 2. A thick frame: the node takes that index for committed.";
     }
 
     /** Empty if the steps concern neither a position nor an election. */
@@ -99,7 +101,7 @@ final class LogTables {
         int told = 0;
         for (Claim step : position > 0 || election >= 0 ? moments : List.<Claim>of()) {
             int index = story.list().indexOf(step);
-            tables.add(new LogTable(step.atNanos(), faults(story.list().subList(told, index)), columns(), isOfLogs() ? (int) (position - first()) : 0, rows(step), narrator.sentence(step).text()));
+            tables.add(new LogTable(step.atNanos(), faults(story.list().subList(told, index)), columns(), isOfLogs() ? (int) (position - first()) : 0, rows(step), narrator.sentence(step).text(), LogMoments.isMistake(step, story)));
             told = index;
         }
         return tables;
@@ -164,7 +166,7 @@ final class LogTables {
         return own.stream().filter(noted -> noted.fact() instanceof Fact.Accepted).reduce((one, later) -> later)
                 .filter(noted -> story.all(Forgot.class).noneMatch(forgot -> forgot.noted().equals(noted) && forgot.crashNanos() < atNanos))
                 .map(noted -> (Fact.Accepted) noted.fact())
-                .map(last -> new LogTable.Cell(0, text(last.proposal(), last.value()), colour(last.value()),
+                .map(last -> new LogTable.Cell(0, era + " " + text(last.proposal(), last.value()), colour(last.value()),
                         own.stream().anyMatch(noted -> noted.fact() instanceof Fact.Chosen chosen && chosen.value().equals(last.value()))))
                 .stream().toList();
     }
@@ -204,6 +206,8 @@ final class LogTables {
             return forgot.saved() ? "saved" : "unsaved";
         } else if (acts && step instanceof BrokePromise broke) {
             return "promised " + broke.ballot();
+        } else if (acts && step instanceof ConsensusClaim.Reported) {
+            return story.first(Proposed.class).map(next -> "promised " + ((Fact.Accepted) next.noted().fact()).proposal().epoch()).filter(unused -> era.equals("ballot")).orElse("reports");
         } else if (step instanceof Elected elected && (acts || elected.voters().contains(node))) {
             return acts ? "elected" : "voted";
         } else if (step instanceof Proposed proposed && (acts || proposed.heard().contains(node))) {
