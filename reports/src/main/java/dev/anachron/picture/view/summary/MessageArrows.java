@@ -168,7 +168,7 @@ final class MessageArrows {
     private void label(Named named, Segment line) {
         Position at = named.message().lost() ? new Position(line.endX(), line.endY()) : line.middle();
         canvas.label(Styles.NOTE, Anchor.MIDDLE, at.x(), at.y() + 4.5, Label.Reach.nearby(axis.left().get(0), axis.right()),
-                narrow ? named.fate() : named.label(), narrow ? "" : named.fate(), "");
+                named.label(), "");
     }
 
     private void label(DrawnOperation call, DrawnMessage message, boolean wrong, Segment line) {

@@ -62,6 +62,7 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
                     10.5,
                     Label.Reach.sideways(NAME_REACH),
                     bullet + FaultLabels.text(film, fault), bullet + FaultLabels.name(film, fault),
+                    bullet + fault.type().noun(),
                     "");
         }
     }
