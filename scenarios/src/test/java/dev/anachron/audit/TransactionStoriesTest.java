@@ -60,7 +60,7 @@ private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit
                 committed-twice          | had not logged its first decision    | committed twice
                 write-skew               | snapshot isolation checks only       | T1 missed T2's write bob=0 & T2 missed T1's write alice=0
                 blocked-coordinator      | the coordinator bern had crashed     | The vote of rome did not reach bern
-                long-fork                | no common snapshot                   | T3 missed T4's write rome-y=1
+                long-fork                | T1 had no common snapshot            | T3 missed T4's write rome-y=1
                 """)
 void aStory(String name, String cause, String saidOnce) throws Exception {
 Judged judged = judged(name, 0, run -> run);
@@ -86,7 +86,7 @@ assertThat(audited(judged, judged.claims(judged.explained().get(0)))).contains("
 }
 
 /** As the protocol of a user would leave it. */
-static Run withoutJournal(Run run) {
+private static Run withoutJournal(Run run) {
 return new Run(run.seed(), run.simulatedNanos(), run.events(), run.history(), run.trace().withJournal(List.of()), run.messages(), run.faults(), run.draws(), run.states());
 }
 

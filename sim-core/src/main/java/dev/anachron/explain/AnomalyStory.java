@@ -165,14 +165,14 @@ steps.conclude(at -> new Unchecked(at, steps.took(own)));
 }
 }
 
-/** A transaction saw a commit at one node, and missed one at a node that had taken its snapshot earlier. */
+/** One part of a snapshot lacked a commit that was old enough for another part. */
 private boolean tellSplit(List<Edge> cycle) {
 for (int i = 0; i < cycle.size(); i++) {
 Edge in = cycle.get(i);
 Edge out = cycle.get((i + 1) % cycle.size());
 List<JournalEntry> parts = in.kind() == Dependency.Kind.EARLIER || in.kind() == Dependency.Kind.MISSED || out.kind() != Dependency.Kind.MISSED ? List.of()
 : Stream.of(in.to(), out.from()).flatMap(read -> snapshot(read).stream()).distinct().sorted(Comparator.comparingInt(JournalEntry::index)).toList();
-if (parts.size() == 2) {
+if (parts.size() == 2 && !TransactionCycle.isOlder(snapshot(in.to()).orElseThrow(), commit(out.to()))) {
 parts.forEach(steps::tell);
 steps.conclude(at -> new SplitSnapshot(at, steps.took(parts.get(0)), steps.took(parts.get(1))));
 return true;

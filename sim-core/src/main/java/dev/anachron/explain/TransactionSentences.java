@@ -1,5 +1,8 @@
 package dev.anachron.explain;
 
+import dev.anachron.spi.internal.TransactionStep.Snapshot;
+
+
 import java.util.ArrayList;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
@@ -107,7 +110,9 @@ String reader = missed.read().who().name();
 String writer = missed.write().who().name();
 String key = TransactionCycle.key(missed.write().entry());
 Took snapshot = missed.snapshot();
-if (snapshot != null) {
+if (snapshot != null && ((Snapshot) snapshot.step()).source() == Snapshot.Source.PARTICIPANT) {
+return reader + " read from a snapshot that " + snapshot.entry().node() + " took by itself, before it had " + writer + "'s commit";
+} else if (snapshot != null) {
 return reader + " read from a snapshot " + (snapshot.entry().isBefore(missed.commit().entry()) ? "taken before " + writer + " committed" : "with an earlier timestamp than " + writer + "'s commit");
 }
 String meanwhile = ", so " + writer + " could write " + key + " before " + reader + " ended";

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.SimTime;
+
 import dev.anachron.spi.internal.TransactionStep.Executed;
 
 import java.util.ArrayList;
@@ -83,7 +85,14 @@ List<Operation> blamed = Proofs.operations(verdict, steps.run.history());
 if (blamed.isEmpty() || !blamed.stream().allMatch(one -> steps.index.covers(one.returnedNanos()))) { return; }
 if (subject.equals(Checkers.DURABILITY.name())) { blamed = blamed.subList(0, 1);
 } else if (subject.equals(Balances.COVERED)) { blamed = overdrawer(steps).map(List::of).orElse(blamed); }
-new AnomalyStory(steps).tell(blamed);
+if (!subject.equals(Balances.TOTAL) || !tellHalfCommit(blamed.get(blamed.size() - 1).returnedNanos(), steps)) { new AnomalyStory(steps).tell(blamed); }
+}
+
+/** A transfer that is lost as a whole changes no total. */
+private static boolean tellHalfCommit(long beforeNanos, TransactionSteps steps) {
+LostCommitStory losses = new LostCommitStory(steps);
+return steps.run.timeline().stops().stream().anyMatch(stop -> stop.fromNanos() < beforeNanos)
+&& losses.tell(steps.index.all().filter(one -> one.operation.invokedNanos() < beforeNanos && losses.isPartial(one)).toList(), List.of());
 }
 
 /** The first transfer that took too much from an account. */
@@ -95,8 +104,7 @@ return steps.run.trace().journal().stream()
 
 /** Money vanishes with half a commit, or with a lost update. */
 private static void tellMissingMoney(TransactionSteps steps) {
-LostCommitStory losses = new LostCommitStory(steps);
-if (Math.abs(new MissingMoney().measure(steps.run)) > 0 && !losses.tell(steps.index.all().filter(losses::isPartial).toList(), List.of())) {
+if (Math.abs(new MissingMoney().measure(steps.run)) > 0 && !tellHalfCommit(SimTime.NEVER, steps)) {
 steps.run.trace().journal().stream().filter(entry -> entry.is(Applied.class)).map(steps.index::attempt).filter(TransactionStories::skippedVersion)
 .limit(1).forEach(one -> new AnomalyStory(steps).tell(List.of(one.operation)));
 }
