@@ -53,7 +53,7 @@ class EveryClaimIsCheckedTest {
     private static final Path SAMPLES = Path.of("src/test/resources/dev/anachron/audit");
 
     /** For the kinds that no file has. */
-    private static final List<String> CATALOGUE = List.of("empty-record", "second-vote", "when-chosen", "two-configurations", "new-leader-reads", "retried-command");
+    private static final List<String> CATALOGUE = List.of("empty-record", "second-vote", "when-chosen", "two-configurations", "stale-vote", "jam-and-flood", "retried-command");
 
     /** This sample stands for users' protocols, which keep no journal of transactions. */
     private static final String WITHOUT_JOURNAL = "fuzzy-read";
