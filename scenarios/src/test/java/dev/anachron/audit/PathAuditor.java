@@ -65,6 +65,7 @@ final class PathAuditor {
                                     .count()
                             >= refused.count()
                     && (refused.type().isEmpty() || within(Delivered.class, claim).anyMatch(one -> refused.by().contains(one.to()) && one.message().type().equals(refused.type())))
+ && (refused.always() || reasons(claim, Reason.Kind.REFUSES).anyMatch(one -> refused.by().contains(one.node()) && !one.why().equals(refused.why())))
  && allSaid(refused.by(), Reason.Kind.REFUSES, refused.why(), claim);
         } else if (claim instanceof Path.Waited waited) {
             return allSaid(waited.by(), Reason.Kind.WAITS, waited.what(), claim);

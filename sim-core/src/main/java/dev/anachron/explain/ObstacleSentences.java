@@ -37,7 +37,7 @@ record ObstacleSentences(Notation say) {
             boolean one = mute.nodes().size() == 1;
             return say.names(mute.nodes()) + (mute.disk() ? " fell silent with " + (one ? "a faulty disk" : "faulty disks") : (one ? ", a traitor," : ", as traitors,") + " sent nothing");
         } else if (claim instanceof OutageClaim.Sides sides) {
-            return "the partition left " + say.name(sides.client()) + " with " + (2 * sides.reached() <= sides.total() ? "only " : "") + sides.reached() + " of the " + sides.total() + " nodes, cut off from " + say.names(sides.far());
+            return "the partition left " + say.name(sides.client()) + " with " + (2 * sides.reached() <= sides.total() ? "only " : "") + sides.reached() + " of the " + sides.total() + " nodes" + (2 * sides.reached() < sides.total() ? "" : ", cut off from " + say.names(sides.far()));
         } else if (claim instanceof OutageClaim.TimerDrift drift) {
             return (drift.nodes().size() == 1 ? "the clock" : "the clocks") + " and timers of " + say.names(drift.nodes())
                     + (drift.driftPpb() == ClockLine.STOPPED ? " stood still" : " ran " + Shares.percent(Math.abs((double) drift.driftPpb()) / SimTime.SECOND) + (drift.driftPpb() < 0 ? " too slow" : " too fast"));

@@ -49,8 +49,8 @@ record OutageSentences(Notation say) {
             return ".";
         }
         Stretch longest = all.get(0);
-        return (10 * longest.nanos() >= 9 * nanos ? ": " : ". For " + when(longest)) + clause(longest, ALL, ALL) + "."
-                + others(outage).map(one -> " For another " + when(one) + new ObstacleSentences(say).all(one.obstacles(), 1) + ".").collect(Collectors.joining());
+        return (10 * longest.nanos() >= 9 * nanos ? ": " : ". In the " + when(longest)) + clause(longest, ALL, ALL) + "."
+                + others(outage).map(one -> " In the " + when(one) + new ObstacleSentences(say).all(one.obstacles(), 1) + ".").collect(Collectors.joining());
     }
 
     static Stream<Stretch> others(OutageClaim.Outage outage) {

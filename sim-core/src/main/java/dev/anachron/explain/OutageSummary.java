@@ -23,7 +23,7 @@ record OutageSummary(Notation say) implements Summary {
         OutageSentences words = new OutageSentences(say);
         return all(story, Stretch.class).max(Comparator.comparingLong(Stretch::nanos))
                 .map(longest -> cause(longest, story) + trigger(longest.obstacles(), longest.atNanos(), story))
-                .or(() -> all(story, OutageClaim.Elections.class).findFirst().map(OutageClaim.Elections::typical).map(lost -> words.clause(lost) + trigger(lost.obstacles(), lost.atNanos(), story)));
+                .or(() -> all(story, OutageClaim.Elections.class).findFirst().map(all -> (all.count() > 2 ? "in one case " : "") + words.clause(all.typical()) + trigger(all.typical().obstacles(), all.typical().atNanos(), story)));
     }
 
     /** Three clauses at most: an ordinary wait gives way to a timer, a third obstacle or a second stretch. */

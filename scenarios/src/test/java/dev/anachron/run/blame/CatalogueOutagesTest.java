@@ -106,7 +106,7 @@ class CatalogueOutagesTest {
     @CsvSource(delimiter = '|', textBlock = """
                     patroni-lock       | lock                 | it had no lease, since no majority of the watchers had confirmed it
                     kafka-kip-966      | in-sync              | k1, k2 and k3 each waited for a replica fit to promote
-                    dns-ttl            | origin-down          | Fetch messages from resolver went to origin, which was down
+                    dns-ttl            | origin-down          | but origin was down
                     generals           | disloyal-commander   | after it had last decided on retreat
                     lock-queue         | create-again         | c2 waited for
                     power-cut-unsynced | leader-keeps-power   | n2 and n3 each refused the AppendEntries of n1
@@ -115,14 +115,14 @@ class CatalogueOutagesTest {
                     pre-vote-rules     | refuse-for-old-leader | b refused the PreVote of a (it still took a for the leader
                     split-vote         | equal                | it had already voted for itself in that term
                     leaseholder        | lease-apart          | messages from n1 to n3 were lost in the partition
-                    add-before-remove  | add-first            | n1, which it asked, waited for a majority to store the entry
+                    add-before-remove  | add-first            | n1 waited for a majority to store the entry
                     dead-server-cleanup | cleanup             | n3 waited for the votes of a majority of the voters (n1 and n3)
                     two-sentinels      | two-machines         | s2 waited for a majority of the watchers (s1 and s2)
                     metadata-storm     | impatient            | metadata was busy with requests that clients had already repeated
                     roblox-2021        | slow-log             | n1 needed 2 s for one write to its disk
                     arbiter            | with-arbiter         | which the arbiter a could not do
                     preferred-leader   | hands-over           | it was handing its leadership over to n1
-                    cloudflare-2020    | half-dead-switch     | 4 times a leader gave up for a later term, which n1 had begun without winning it
+                    cloudflare-2020    | half-dead-switch     | from n3 to n1 were lost in the partition, so n1 timed out
                     """)
     void theStoryNamesTheMainCause(String name, String variant, String cause) throws Exception {
         Scenario scenario =

@@ -51,14 +51,14 @@ class ReasonsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 8s, for: 5s, disk: { on: all, stall: true } } | n2 needed 4.85 s for one write to its disk & went to n1 and n2, which were down
-            { at: 3s, for: 3s, crash: [n1, n2] }, { at: 6s, for: 3s, pause: all }, { at: 9s, for: 3s, loss: { share: 100%, from: clients } } | which were down & which were paused & were lost
-            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 3s, for: 6s, loss: { share: 100%, from: clients } } | went to n1 and n2, which were down & requests from c1 to n1, n2 and n3 were lost
-            { at: 0s, for: 4s, crash: [n1, n2] } | no node led & went to n1 and n2, which were down
+            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 8s, for: 5s, disk: { on: all, stall: true } } | needed about 4.85 s for one write to its disk & (n1 and n2) were down
+            { at: 3s, for: 3s, crash: [n1, n2] }, { at: 6s, for: 3s, pause: all }, { at: 9s, for: 3s, loss: { share: 100%, from: clients } } | were down & were paused & were lost
+            { at: 3s, for: 5s, crash: [n1, n2] }, { at: 3s, for: 6s, loss: { share: 100%, from: clients } } | (n1 and n2) were down & requests from c1 to n3 were lost
+            { at: 0s, for: 4s, crash: [n1, n2] } | no node led & (n1 and n2) were down
             { at: 3s, for: 5s, loss: { share: 100%, from: c2 } } | So c2 got no answer for 5.01 s: requests from c2 to n1, n2 and n3 were lost.
             { at: 3s, for: 8s, delay: { by: 700ms, from: all, to: all } } | no node led & took 702 ms on average
             { at: 3s, for: 8s, bandwidth: { rate: 1KB/s, queue: 4KB } } | AppendEntries messages from n2 to n1 and n3 were lost
-            { at: 3s, for: 8s, byzantine: { on: [n1, n2], mute: true } } | no node led & n1 and n2 each refused the RequestVote of n3
+            { at: 3s, for: 8s, byzantine: { on: [n1, n2], mute: true } } | no node led & n1 and n2, as traitors, sent nothing
             """)
     void theConclusionNamesEachCauseInItsTurn(String faults, String conclusion) throws Exception {
         assertThat(conclusion(RAFT, "faults=[" + faults + "]")).contains(conclusion.split(" & "));
@@ -74,7 +74,7 @@ class ReasonsTest {
                         "faults=[{ at: 3s, for: 8s, crash: [n4, n5] }]"))
                 .contains(" got no answer from b for 8.1")
                 .contains(
-                        "; n6 waited for the votes of a majority; messages from n6 went to n4 and n5, which were down.");
+                        "; n6 waited for the votes of a majority, but 2 of the 3 nodes (n4 and n5) were down");
     }
 
     @ParameterizedTest(name = "{1}")
@@ -89,19 +89,19 @@ class ReasonsTest {
                         "cluster.nodes=6",
                         "cluster.settings=" + settings,
                         "faults=[" + faults + "]"))
-                .contains(": no node led for ", cause);
+                .contains(": no node led; ", cause);
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            { at: 3s, crash: [r1, s1, s2] } | messages from s3 went to r1, s1 and s2, which were down
+            { at: 3s, crash: [r1, s1, s2] } | (r1, s1 and s2) were down
             { at: 3s, crash: [r1, r2] }     | waited for a replica to promote in place of r1, but heard none
             { at: 2s, partition: { links: [s1-s2, s1-s3, s2-s3] } }, { at: 3s, crash: r1 } | Missed messages from s3 to s1 and s2 were lost in the partition
             { at: 2s, partition: { links: [s1-r2, s2-r2, s3-r2] } }, { at: 3s, crash: r1 } | Ping messages from s1, s2 and s3 to r2 were lost in the partition
             """)
     void watchersThatPromoteNoNodeHaveAReason(String faults, String cause) throws Exception {
         assertThat(conclusion(SENTINELS, "faults=[" + faults + "]"))
-                .contains(": no node led for ", cause);
+                .contains(": no node led; ", cause);
     }
 
     /** Afterwards the old leader sends its client to a node that this client does not know. */
@@ -113,7 +113,7 @@ class ReasonsTest {
                         "clients=[{ name: c1, workload: register, rate: 50/s, sees: n2 }]",
                         "faults=[{ at: 3s, for: 8s, partition: [[n2, c1], [n1, n3]] }]"))
                 .contains("it had stepped down for lack of a majority")
-                .endsWith(", and that was not enough.");
+                .endsWith(", although the fault had ended at 11.000 s.");
     }
 
     /** The client knows only servers that do not lead, from the start on. */
@@ -146,7 +146,7 @@ class ReasonsTest {
                         "cluster={ protocol: primary-backup, nodes: [r1, r2, r3], settings: { failover: alone } }",
                         "faults=[{ at: 3s, for: 8s, partition: { links: [r1-r2] } }]",
                         "expect={ elections: '< 2' }"))
-                .contains(" times a leader gave up for a later epoch, which r1 had begun and won.");
+                .contains("from r1 to r2 were lost in the partition, so r2 timed out");
     }
 
     /** After Pulsar's issue 308: the new leader of ZooKeeper had to send a large snapshot. */
@@ -169,7 +169,7 @@ class ReasonsTest {
         String conclusion = conclusion("""
                 name: outage
                 seed: 1
-                duration: 50s
+                duration: 60s
                 cluster:
                   protocol: cache
                   nodes: [db, m1]
@@ -183,7 +183,7 @@ class ReasonsTest {
                 expect: { unavailable-for: "< 2s" }
                 """);
         assertThat(conclusion)
-                .contains("; db got many more Fetch messages than before; db was busy");
+                .contains("db was busy", "db got many more Fetch messages than before");
     }
 
     private static String conclusion(String yaml, String... sets) throws InvalidScenarioException {

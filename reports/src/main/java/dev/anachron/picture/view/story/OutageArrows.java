@@ -71,11 +71,11 @@ final class OutageArrows {
         };
         String what = some.purpose() == Path.Purpose.ANSWER ? "answers" : some.types().size() == 1 ? some.types().get(0) : "messages";
         // With several senders and receivers, a claim does not say which pairs it is about; one sender stands for all.
-        add(some.by().get(0), some.to(), x, length, Role.VIOLATION, slow || some.end() == Path.End.GIVEN_UP, what + ": " + fate);
+        add(some.by().get(0), some.to(), x, length, Role.VIOLATION, slow || some.end() == Path.End.GIVEN_UP, slow ? fate : what + ": " + fate);
     }
 
     private void add(NodeId from, List<NodeId> to, double left, double length, Role role, boolean arrives, String label) {
-        List<NodeId> shown = to.stream().filter(one -> !one.equals(from) && lanes.containsKey(one) && lanes.containsKey(from)).limit(OF_A_CLAIM_AT_MOST).toList();
+        List<NodeId> shown = to.stream().filter(one -> !one.equals(from) && lanes.containsKey(one) && lanes.containsKey(from)).limit(length > APART ? 1 : OF_A_CLAIM_AT_MOST).toList();
         for (int i = 0; i < shown.size(); i++) {
             double y = lanes.getOrDefault(from, 0.0);
             double endY = lanes.getOrDefault(shown.get(i), 0.0);

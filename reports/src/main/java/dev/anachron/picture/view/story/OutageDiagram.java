@@ -52,6 +52,7 @@ final class OutageDiagram {
     private final List<Span<FaultChanged>> faults;
     private final Map<NodeId, Double> lanes = new LinkedHashMap<>();
     private final double top;
+ private final double step;
     private final double cutY;
     private final double bottom;
     private final OutageArrows arrows;
@@ -64,7 +65,7 @@ final class OutageDiagram {
         List<NodeId> near = scene.lanes(false);
         List<NodeId> far = scene.lanes(true);
         int rows = near.size() + far.size() + (far.isEmpty() ? 0 : 1);
-        double step = Math.max(BAR + 3, Math.min(48, (HEIGHT - top - (scene.episodes().size() + 3) * LINE) / rows));
+        this.step = Math.max(BAR + 3, Math.min(48, (HEIGHT - top - (scene.episodes().size() + 3) * LINE) / rows));
         double first = top + LINE + step / 2;
         near.forEach(party -> lanes.put(party, first + lanes.size() * step));
         far.forEach(party -> lanes.put(party, first + (lanes.size() + 1) * step));
@@ -156,10 +157,19 @@ final class OutageDiagram {
         bar.texts().stream()
                 .filter(text -> look.width(text) + 8 <= box.width() && !arrows.cross(new Box(box.x(), y - 6, look.width(text) + 8, 12)))
                 .findFirst()
-                .ifPresent(text -> canvas.text(look, Anchor.START, box.x() + 5, y + 5, text));
+                .ifPresentOrElse(text -> canvas.text(look, Anchor.START, box.x() + 5, y + 5, text), () -> labelBelow(bar, box));
     }
 
-    private void drawAxis() {
+    /** A short bar of the mechanism still needs its words, if the lanes leave room for them. */
+ private void labelBelow(OutageBars.Bar bar, Box box) {
+ String text = bar.texts().get(0);
+ Box room = new Box(box.x(), box.bottom(), TEXT.width(text), 16);
+ if ((bar.role() == Role.FAULT || bar.role() == Role.READ) && box.y() > top && step >= 2 * BAR && room.right() < width && !arrows.cross(room)) {
+ canvas.optionalText(TEXT, Anchor.START, box.x(), box.bottom() + 13, text);
+ }
+ }
+
+ private void drawAxis() {
         int most = (int) (width / 110);
         for (long tick : scale.ticks(most)) {
             double x = scale.x(tick);

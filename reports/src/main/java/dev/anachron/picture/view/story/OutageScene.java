@@ -43,7 +43,7 @@ record OutageScene(Dossier part, List<Claim> story, Interval time, @Nullable Nod
         List<Episode> episodes = new ArrayList<>();
         for (Claim claim : story) {
             if (claim instanceof OutageClaim.Stretch one) {
-                episodes.add(new Episode(new Interval(one.atNanos(), one.untilNanos()), one.claims().toList(), "For " + SimTime.length(one.nanos()) + ", " + narrator.cause(List.of(one)).orElse("") + "."));
+                episodes.add(new Episode(new Interval(one.atNanos(), one.untilNanos()), one.claims().toList(), "In these " + SimTime.length(one.nanos()) + ", " + narrator.cause(List.of(one)).orElse("") + "."));
             } else if (claim instanceof OutageClaim.LeaderLost lost) {
                 long sinceNanos = lost.silentNanos() > 0 ? lost.atNanos() - lost.silentNanos() : lost.obstacles().stream().mapToLong(Claim::atNanos).reduce(lost.atNanos(), Math::min);
                 episodes.add(new Episode(new Interval(sinceNanos, lost.atNanos()), Stream.concat(Stream.of(claim), lost.obstacles().stream()).toList(), narrator.sentence(lost).text()));
