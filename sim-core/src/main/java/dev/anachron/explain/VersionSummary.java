@@ -103,7 +103,7 @@ record VersionSummary(Notation say, Claims story, CopyFaultSummary faults) {
         if (current.equals(asked) && read.change().command() instanceof Command.Remove) {
             return say.names(current) + " had the removal, but merged with a version that still had the item";
         } else if (!current.isEmpty()) {
-            return "of the replicas that answered, " + say.names(current) + " had the write, but the result did not show it"
+            return say.names(current) + " reported the write, but the result did not show it"
                     + faults.loweredGuarantee().orElse("");
         } else if (story.has(Conclusion.Diverged.class)) {
             return say.names(asked) + " missed the write" + faults.obstacle() + ", and nothing repaired that";
