@@ -92,7 +92,7 @@ record OutageAuditor(Auditor auditor) {
     }
 
     private boolean wereApart(OutageClaim.Sides sides) {
-        List<NodeId> nodes = auditor.run.shard().nodes();
+        List<NodeId> nodes = auditor.trace.shards().all().stream().flatMap(shard -> shard.nodes().stream()).toList();
         Predicate<NodeId> near = party -> party.equals(sides.client()) || sides.near().contains(party);
         Set<Long> across = between(Sent.class, sides.atNanos() - 1, sides.untilNanos()).filter(one -> near.test(one.from()) != near.test(one.to())).map(Sent::id).collect(Collectors.toSet());
         return !across.isEmpty()

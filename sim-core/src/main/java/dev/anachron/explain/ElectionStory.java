@@ -159,7 +159,7 @@ final class ElectionStory {
     private LeaderLost loss(Doubt doubt, Traffic traffic) {
         NodeId leader = doubt.led.node();
         NodeId node = doubt.noted.node();
-        List<NodeId> nodes = story.part.shard().nodes();
+        List<NodeId> nodes = WaitStories.nodes(story.part);
         boolean unheard = doubt.fired != null && !doubt.isOwn();
         List<NodeId> suspects = doubt.isOwn() ? nodes : List.of(leader);
         Obstacles found = new Obstacles(story, traffic);

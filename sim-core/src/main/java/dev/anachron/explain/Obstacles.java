@@ -51,7 +51,7 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
     Optional<Path.Stopped> stopped(List<NodeId> nodes) {
         List<Span<ProcessChanged>> stops = story.timeline().stops().stream()
                 .filter(stop -> nodes.contains(stop.began().node()) && fillsMost(stop) && isNeeded(stop, story)).toList();
-        int total = story.part.shard().nodes().size();
+        int total = WaitStories.nodes(story.part).size();
         boolean votes = !story.trace().shards().divided() && story.timeline().roles().stream().anyMatch(one -> one.role().stands());
         return stops.isEmpty() ? Optional.empty() : Optional.of(new Path.Stopped(
                 stops.stream().mapToLong(Span::fromNanos).reduce(fromNanos(), Math::max),
@@ -151,7 +151,7 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
                 .flatMap(some -> (near.containsAll(some.by()) ? some.to() : some.by()).stream())
                 .toList();
         SortedSet<NodeId> far = traffic.connected(beyond);
-        List<NodeId> nodes = story.part.shard().nodes();
+        List<NodeId> nodes = WaitStories.nodes(story.part);
         boolean torn = traffic.messages.byLink().stream().anyMatch(some -> isCut(some) && near.containsAll(some.by()) && near.containsAll(some.to()));
  near.remove(client);
         int reached = (int) nodes.stream().filter(near::contains).count();
@@ -168,7 +168,7 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
     /** Only if enough nodes heard the leader that the others could not have elected a new one. */
     Optional<OutageClaim.HeartbeatsWentOn> heartbeats(NodeId leader) {
         List<RoleSpan> roles = story.timeline().roles();
-        List<NodeId> nodes = story.part.shard().nodes();
+        List<NodeId> nodes = WaitStories.nodes(story.part);
         Set<NodeId> stood = roles.stream().filter(one -> (one.role().stands() || one.leads()) && one.overlapNanos(fromNanos(), toNanos()) > 0).map(RoleSpan::node).collect(Collectors.toCollection(TreeSet::new));
         List<NodeId> followers = traffic.periodic.values().stream()
                 .filter(beats -> beats.by().contains(leader) && beats.count() > 2 && 3 * (beats.lastNanos() - beats.firstNanos()) > 2 * traffic.time.nanos())

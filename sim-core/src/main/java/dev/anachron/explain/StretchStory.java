@@ -41,7 +41,7 @@ final class StretchStory {
         this.story = finder.story();
         this.client = finder.client();
         this.time = traffic.time;
-        this.nodes = story.part.shard().nodes();
+        this.nodes = WaitStories.nodes(story.part);
         this.finder = finder;
         this.found = new Obstacles(story, traffic);
         this.timeouts = timeouts;

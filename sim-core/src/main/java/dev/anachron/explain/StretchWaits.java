@@ -28,7 +28,7 @@ record StretchWaits(StoryBuilder story, NodeId client, Interval time, RequestPat
         if (2 * story.timeline().stoppedNanos(client, time.fromNanos(), time.toNanos()) > time.nanos()) {
             return silence().stream().toList();
         }
-        List<NodeId> able = story.part.shard().nodes().stream().filter(node -> runs(node) && !stuck.contains(node) && !load.isStuck(node, time)).toList();
+        List<NodeId> able = WaitStories.nodes(story.part).stream().filter(node -> runs(node) && !stuck.contains(node) && !load.isStuck(node, time)).toList();
         List<Path> waits = new ArrayList<>();
         Optional<Path> leaderless = leaderless();
         leaderless.ifPresent(waits::add);
@@ -44,7 +44,7 @@ record StretchWaits(StoryBuilder story, NodeId client, Interval time, RequestPat
         }
         if (waits.isEmpty()) {
             // The client itself, or its router.
- waits.addAll(lasting(one -> one.party().equals(client) && !story.part.shard().nodes().contains(one.node()) && runs(one.node())));
+ waits.addAll(lasting(one -> one.party().equals(client) && !WaitStories.nodes(story.part).contains(one.node()) && runs(one.node())));
         }
         if (waits.isEmpty()) {
             paths.kept(time, request -> story.timeline().stoppedNanos(request.to(), request.atNanos(), time.toNanos()) == 0).ifPresent(waits::add);

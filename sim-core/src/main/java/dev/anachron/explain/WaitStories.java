@@ -79,4 +79,9 @@ public final class WaitStories {
                 .filter(path -> !(path instanceof Path.Silent))
                 .toList();
     }
+
+    /** The nodes that a story is about. One about transactions covers all shards. */
+    public static List<NodeId> nodes(Dossier part) {
+        return part.trace().shards().all().stream().flatMap(shard -> shard.nodes().stream()).toList();
+    }
 }

@@ -162,14 +162,14 @@ class ReasonsTest {
 
     /**
      * After Slack's incident of 22 February 2022: caches were replaced by empty ones, and the database could not answer
-     * all that they asked. At first only every second request arrives, so that the caches can fill.
+     * all that they asked.
      */
     @Test
     void cachesThatStartEmptyOverloadTheirSource() throws Exception {
         String conclusion = conclusion("""
                 name: outage
                 seed: 1
-                duration: 60s
+                duration: 50s
                 cluster:
                   protocol: cache
                   nodes: [db, m1]
@@ -178,12 +178,11 @@ class ReasonsTest {
                 clients:
                   - { name: app, count: 100, workload: { register: { keys: 1000, reads: 100% } }, rate: 5/s, routing: sticky, sees: m1 }
                 faults:
-                  - { at: 0s, for: 20s, loss: { share: 50%, from: clients } }
                   - { at: 30s, for: 200ms, crash: m1 }
                 expect: { unavailable-for: "< 2s" }
                 """);
         assertThat(conclusion)
-                .contains("db was busy", "db got many more Fetch messages than before");
+                .contains("m1 waited for a fresh copy from db, but db was busy");
     }
 
     private static String conclusion(String yaml, String... sets) throws InvalidScenarioException {

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.explain.WaitStories;
+
 import java.util.stream.Collectors;
 import dev.anachron.base.Counts;
 import dev.anachron.picture.model.Drawing;
@@ -117,7 +119,7 @@ final class OutageDiagram {
     private void drawLane(NodeId party, double y) {
         canvas.text(NAME, Anchor.START, 0, y + 5, TextWidth.cut(party.name(), NAME, scale.left() - 8));
         canvas.line(new Style.Paint(Role.FAINT, Pen.THIN), Segment.level(scale.left(), scale.right(), y));
-        if (scene.part().shard().nodes().contains(party)) {
+        if (WaitStories.nodes(scene.part()).contains(party)) {
             OutageBars.of(scene, party).forEach(bar -> drawBar(bar, y));
             return;
         }

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.explain.WaitStories;
+
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 import java.util.Comparator;
@@ -89,7 +91,7 @@ record OutageScene(Dossier part, List<Claim> story, Interval time, @Nullable Nod
 
     /** The parties with a lane on one side of the cut; without a cut, none is far. */
     List<NodeId> lanes(boolean far) {
-        List<NodeId> all = part.shard().nodes();
+        List<NodeId> all = WaitStories.nodes(part);
         List<NodeId> beyond = sides().map(OutageClaim.Sides::far).orElse(List.of());
         List<NodeId> named = Stream.concat(claims(Path.Repeated.class).flatMap(one -> Stream.concat(one.by().stream(), one.to().stream())), all.stream()).filter(all::contains).distinct().limit(NODES_AT_MOST).toList();
         Stream<NodeId> nodes = all.stream().filter(node -> named.contains(node) && beyond.contains(node) == far);
