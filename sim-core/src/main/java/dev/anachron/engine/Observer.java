@@ -20,6 +20,9 @@ public interface Observer {
     /** A message has left that needs longer than its link alone would. */
     default void delayed(long arrivalNanos) {}
 
+    /** A node or client takes a message that has waited in its queue. */
+    default void dequeued(long atNanos, long arrivedNanos) {}
+
     /** A node or client begins to handle a message. */
     default void received(long atNanos, NodeId receiver, Message message) {}
 

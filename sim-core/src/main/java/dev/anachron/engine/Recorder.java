@@ -228,6 +228,9 @@ final class Recorder {
             to.steps.received(from, message, id);
         }
         for (Observer observer : observers) {
+            if (arrivedNanos < atNanos) {
+                observer.dequeued(atNanos, arrivedNanos);
+            }
             observer.received(atNanos, to.id, message);
         }
     }

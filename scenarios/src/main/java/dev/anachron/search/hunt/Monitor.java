@@ -143,6 +143,11 @@ final class Monitor implements Observer {
         recovery.delayed(arrivalNanos);
     }
 
+    @Override
+    public void dequeued(long atNanos, long arrivedNanos) {
+        recovery.dequeued(atNanos, arrivedNanos);
+    }
+
     private void guard(NodeId party, TraceEvent.Insight event) {
         Shard home = breach != null || guards.isEmpty()
                 ? null

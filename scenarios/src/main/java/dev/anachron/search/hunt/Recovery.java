@@ -1,5 +1,7 @@
 package dev.anachron.search.hunt;
 
+import dev.anachron.spi.FailureMode;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards.Shard;
@@ -52,8 +54,10 @@ final class Recovery {
     private final List<Kind> kinds;
     private long calmNanos;
 
-    /** When the last message arrives that a fault has delayed. Until then it may block its link. */
-    private long arrivedNanos;
+    /** Until then, messages that faults have delayed or multiplied may block a link or a queue. */
+    private long drainedNanos;
+
+    private final boolean duplicates;
 
     /** Stays empty unless every node must catch up. */
     private final AppliedEntries entries = new AppliedEntries();
@@ -81,6 +85,7 @@ final class Recovery {
      */
     Recovery(Setup setup, List<Command> demanded, long quietNanos) {
         this.quietNanos = quietNanos;
+        this.duplicates = RequiredPromises.failures(setup).contains(FailureMode.DUPLICATION);
         setup.clients().stream()
                 .filter(client -> isPatient(client, setup))
                 .forEach(client -> patient.add(client.settings().id()));
@@ -139,7 +144,14 @@ final class Recovery {
 
     void delayed(long arrivalNanos) {
         if (!acting.isEmpty()) {
-            arrivedNanos = Math.max(arrivedNanos, arrivalNanos);
+            drainedNanos = Math.max(drainedNanos, arrivalNanos);
+        }
+    }
+
+    /** Answers to copies are copied again. Without copies, a queue that never drains is the protocol's mistake. */
+    void dequeued(long atNanos, long arrivedNanos) {
+        if (duplicates && arrivedNanos <= Math.max(calmNanos, drainedNanos)) {
+            drainedNanos = Math.max(drainedNanos, atNanos);
         }
     }
 
@@ -159,7 +171,7 @@ final class Recovery {
     }
 
     boolean isOverdue(long nowNanos) {
-        return Math.min(quietForNanos(nowNanos), nowNanos - arrivedNanos) >= quietNanos;
+        return Math.min(quietForNanos(nowNanos), nowNanos - drainedNanos) >= quietNanos;
     }
 
     void invoked(NodeId client, Command command) {
@@ -223,7 +235,7 @@ final class Recovery {
         if (!isOverdue(nowNanos)) {
             return null;
         }
-        long sinceNanos = Math.max(calmNanos, arrivedNanos);
+        long sinceNanos = Math.max(calmNanos, drainedNanos);
         if (stalled.isEmpty()) {
             AppliedEntries.Behind behind = behind();
             return behind == null || nowNanos - behind.sinceNanos() < quietNanos / 2

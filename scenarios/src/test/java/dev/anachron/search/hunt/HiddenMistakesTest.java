@@ -304,4 +304,19 @@ class HiddenMistakesTest {
         assertThat(early.symptom()).isNull();
         assertThat(late.symptom() != null).isEqualTo(stalls);
     }
+
+    @ParameterizedTest
+    @CsvSource({"duplicate, false", "loss, true"})
+    void theTimeToRecoverBeginsWhenCopiesHaveBeenHandled(String fault, boolean overdue) {
+        Draft faulty = scenario("zab", "")
+                .with("faults", "[{ at: 0ms, for: 1s, " + fault + ": { share: 80% } }]");
+        Recovery recovery = new Recovery(faulty.setup().orElseThrow(), List.of(), SimTime.seconds(6));
+
+        recovery.faultChanged(SimTime.SECOND, 0, false);
+        recovery.dequeued(SimTime.seconds(5), SimTime.SECOND);
+        recovery.dequeued(SimTime.seconds(7), SimTime.seconds(6));
+
+        assertThat(recovery.isOverdue(SimTime.seconds(8))).isEqualTo(overdue);
+        assertThat(recovery.isOverdue(SimTime.seconds(11))).isTrue();
+    }
 }
