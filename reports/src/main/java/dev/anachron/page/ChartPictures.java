@@ -44,6 +44,7 @@ final class ChartPictures {
     }
 
     private static Picture picture(ChartKind kind, Figure figure) {
-        return new Picture(kind.name(), kind.title(), figure.caption(kind.caption()), kind.section(), figure);
+        return new Picture(
+                kind.name(), kind.title(), figure.caption(kind.caption()), kind.section(), figure);
     }
 }

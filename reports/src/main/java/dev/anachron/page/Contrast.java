@@ -1,8 +1,8 @@
 package dev.anachron.page;
 
-import java.util.function.Function;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 
 /** Two values of one type, and the phrases for the parts in which the first differs from the second. */
 record Contrast<T>(T own, T other, List<String> phrases) {

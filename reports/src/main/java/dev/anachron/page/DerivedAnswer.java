@@ -1,25 +1,23 @@
 package dev.anachron.page;
 
-import dev.anachron.explain.TransactionStories;
-
-import java.util.Comparator;
-
 import dev.anachron.base.Enumerations;
-import java.util.stream.IntStream;
-import dev.anachron.report.Judged;
-import java.util.List;
-import dev.anachron.check.Measure;
-import dev.anachron.explain.Narrator;
 import dev.anachron.base.NodeId;
-import java.util.Optional;
-import dev.anachron.report.Report;
-import dev.anachron.scenario.Setup;
-import java.util.stream.Stream;
-
+import dev.anachron.check.Measure;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Narrator;
+import dev.anachron.explain.TransactionStories;
 import dev.anachron.page.Reply.Part;
+import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Limits;
+import dev.anachron.report.Report;
+import dev.anachron.scenario.Setup;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The answer without an author: one sentence on what happened in one variant and why, and one on the others. */
 final class DerivedAnswer {
@@ -46,15 +44,21 @@ final class DerivedAnswer {
      */
     static int mainVariant(Report report, Subject subject) {
         List<Judged> all = report.variants();
-        List<VariantHeadline> marks = all.stream().map(one -> VariantHeadline.of(one, subject, report)).toList();
+        List<VariantHeadline> marks = all.stream()
+                .map(one -> VariantHeadline.of(one, subject, report))
+                .toList();
         List<Integer> indexes = IntStream.range(0, all.size()).boxed().toList();
-        Comparator<Integer> worstFirst = Comparator.comparingDouble((Integer i) -> merit(all.get(i), subject))
+        Comparator<Integer> worstFirst = Comparator.comparingDouble(
+                        (Integer i) -> merit(all.get(i), subject))
                 .thenComparing(i -> Focus.of(all.get(i), subject, marks.get(i)).isEmpty())
                 .thenComparing(i -> i);
         return indexes.stream()
                 .filter(i -> marks.get(i).wrong())
                 .findFirst()
-                .or(() -> all.get(0).unanswered().stream().filter(limit -> limit.checker().equals(subject.name())).findFirst().map(limit -> 0))
+                .or(() -> all.get(0).unanswered().stream()
+                        .filter(limit -> limit.checker().equals(subject.name()))
+                        .findFirst()
+                        .map(limit -> 0))
                 .or(() -> indexes.stream().min(worstFirst))
                 .orElseThrow();
     }
@@ -62,7 +66,9 @@ final class DerivedAnswer {
     /** The greater, the better; NaN, which sorts last, if the subject has no number. */
     private static double merit(Judged judged, Subject subject) {
         double value = Findings.number(judged, subject.name());
-        return Limits.measure(subject.name()).filter(Measure::moreIsBetter).isPresent() ? value : -value;
+        return Limits.measure(subject.name()).filter(Measure::moreIsBetter).isPresent()
+                ? value
+                : -value;
     }
 
     List<Part> parts() {
@@ -81,15 +87,21 @@ final class DerivedAnswer {
     private List<Part> told(Finding finding) {
         List<Claim> story = main.claims(finding);
         Narrator narrator = new Narrator(main.dossier());
-        boolean direct = finding.checker().equals(asked) || finding.checker().equals(Phrases.promiseOf(asked));
+        boolean direct = finding.checker().equals(asked)
+                || finding.checker().equals(Phrases.promiseOf(asked));
         Optional<String> outcome = narrator.outcome(story);
-        String what = outcome.orElseGet(() -> ResultSentences.clause(main, direct ? asked : finding.checker()));
+        String what = outcome.orElseGet(
+                () -> ResultSentences.clause(main, direct ? asked : finding.checker()));
         String why = because(narrator, story);
         boolean answered = direct
                 ? outcome.isEmpty() || !addsNumber()
                 : List.of(Subject.OUTCOME, Subject.PROMISES).contains(asked);
-        // Beside other variants, an error needs no more room: its card has the count and further harm.
-        boolean brief = (direct || finding.checker().equals(Phrases.toldBy(asked))) && mark.wrong() && report.variants().size() > 1 && !others.isOneNumber();
+        // Beside other variants, an error needs no more room: its card has the count and further
+        // harm.
+        boolean brief = (direct || finding.checker().equals(Phrases.toldBy(asked)))
+                && mark.wrong()
+                && report.variants().size() > 1
+                && !others.isOneNumber();
         boolean reserved = ResultSentences.reservation(main, subject, mark).isPresent();
         return sentences(what, why, others.clauses(!brief && (!answered || reserved)));
     }
@@ -100,17 +112,17 @@ final class DerivedAnswer {
         return !asked.equals(Subject.OUTAGE) && !Double.isNaN(number) && number != 0 && number != 1;
     }
 
-    
     private static String because(Narrator narrator, List<Claim> story) {
         return narrator.cause(story).map(cause -> ", because " + cause).orElse("");
     }
 
-
     /** Without a story, the answer is the result, the faults that it withstood, and its price. */
     private List<Part> uneventful() {
-        Optional<String> price = report.variants().size() == 1 && mark.good() ? price() : Optional.empty();
+        Optional<String> price =
+                report.variants().size() == 1 && mark.good() ? price() : Optional.empty();
         if (price.isEmpty() && ResultSentences.reservation(main, subject, mark).isPresent()) {
-            return sentences(ResultSentences.qualified(main, subject, mark), "", others.clauses(false));
+            return sentences(
+                    ResultSentences.qualified(main, subject, mark), "", others.clauses(false));
         }
         List<String> faults = main.run().faults().stream()
                 .filter(fault -> mark.good() && fault.hadEffect())
@@ -127,10 +139,13 @@ final class DerivedAnswer {
     private Optional<String> price() {
         Narrator narrator = new Narrator(main.dossier());
         return Focus.incident(main, Subject.named(Subject.OUTCOME))
-                .or(() -> VariantHeadline.silenceNanos(main) > 0 ? main.explainedNumber(Subject.OUTAGE) : Optional.empty())
+                .or(() -> VariantHeadline.silenceNanos(main) > 0
+                        ? main.explainedNumber(Subject.OUTAGE)
+                        : Optional.empty())
                 .map(main::claims)
                 .or(() -> Optional.of(TransactionStories.ofScript(main.dossier())))
-                .flatMap(story -> narrator.outcome(story).map(what -> "on the way, " + what + because(narrator, story)));
+                .flatMap(story -> narrator.outcome(story)
+                        .map(what -> "on the way, " + what + because(narrator, story)));
     }
 
     private static String few(List<String> faults) {
@@ -138,12 +153,16 @@ final class DerivedAnswer {
     }
 
     private List<Part> sentences(String what, String why, String second) {
-        String where = report.variants().size() > 1 ? Texts.capital(others.where(List.of(main))) + ", " : "";
+        String where = report.variants().size() > 1
+                ? Texts.capital(others.where(List.of(main))) + ", "
+                : "";
         return Stream.of(
                         new Part(where, ""),
-                        new Part(where.isEmpty() ? opening(what) : what, mark.wrong() ? "wrong" : ""),
+                        new Part(
+                                where.isEmpty() ? opening(what) : what,
+                                mark.wrong() ? "wrong" : ""),
                         new Part(why + ".", ""),
-new Part(second.isEmpty() ? "" : " " + Texts.sentence(second), "second"))
+                        new Part(second.isEmpty() ? "" : " " + Texts.sentence(second), "second"))
                 .filter(part -> !part.text().isEmpty())
                 .toList();
     }
@@ -153,11 +172,15 @@ new Part(second.isEmpty() ? "" : " " + Texts.sentence(second), "second"))
         Setup setup = main.variant().setup();
         boolean named = Stream.of(
                         setup.cluster().nodes().stream().map(NodeId::name),
-                        setup.clients().stream().map(client -> client.settings().id().name()),
-                        main.run().history().operations().stream().map(one -> one.command().key() + "="))
+                        setup.clients().stream()
+                                .map(client -> client.settings().id().name()),
+                        main.run().history().operations().stream()
+                                .map(one -> one.command().key() + "="))
                 .flatMap(names -> names)
-                .anyMatch(name -> clause.startsWith(name) && clause.length() > name.length()
-                        && (name.endsWith("=") || !Character.isLetter(clause.charAt(name.length()))));
+                .anyMatch(name -> clause.startsWith(name)
+                        && clause.length() > name.length()
+                        && (name.endsWith("=")
+                                || !Character.isLetter(clause.charAt(name.length()))));
         return named ? clause : Texts.capital(clause);
     }
 }

@@ -1,13 +1,13 @@
 package dev.anachron.page;
 
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.Map;
-
 import dev.anachron.base.Counts;
 import dev.anachron.report.Judged;
-import java.util.List;
 import dev.anachron.report.Report;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * How the set-up of a variant differs from others, in words.
@@ -52,7 +52,8 @@ public record Distinction(List<String> phrases) {
     public String text() {
         int more = phrases.size() - PHRASES_AT_MOST;
         return more > 0
-                ? String.join(", ", phrases.subList(0, PHRASES_AT_MOST)) + " and " + Counts.of(more, "more difference")
+                ? String.join(", ", phrases.subList(0, PHRASES_AT_MOST)) + " and "
+                        + Counts.of(more, "more difference")
                 : String.join(", ", phrases);
     }
 

@@ -1,21 +1,17 @@
 package dev.anachron.page;
 
-import dev.anachron.explain.TransactionStories;
-
+import dev.anachron.explain.Claim;
 import dev.anachron.explain.Explanation;
-
+import dev.anachron.explain.TransactionStories;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.Slide;
-
-import dev.anachron.explain.Claim;
+import dev.anachron.picture.view.story.StoryDiagram;
+import dev.anachron.picture.view.summary.PictureSubject;
+import dev.anachron.picture.view.summary.SummaryPicture;
+import dev.anachron.player.Recording;
 import dev.anachron.report.Judged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import dev.anachron.picture.view.summary.PictureSubject;
-import dev.anachron.picture.view.story.StoryDiagram;
-import dev.anachron.picture.view.summary.SummaryPicture;
-
-import dev.anachron.player.Recording;
 
 /** Chooses the picture of the first screen. */
 public final class FirstPicture {
@@ -29,17 +25,34 @@ public final class FirstPicture {
     /** The question of a page with its answer and picture. */
     public static Slide slide(PageView page) {
         VariantView shown = page.shown();
-        String variant = page.variants().size() > 1 ? ", variant ‘" + shown.row().name() + "’" : "";
+        String variant =
+                page.variants().size() > 1 ? ", variant ‘" + shown.row().name() + "’" : "";
         String title = page.question().isEmpty() ? page.imprint().scenario() : page.question();
-        return new Slide(title, page.answer(), shown.glance().drawing(), "Anachron · " + page.imprint().source() + variant);
+        return new Slide(
+                title,
+                page.answer(),
+                shown.glance().drawing(),
+                "Anachron · " + page.imprint().source() + variant);
     }
 
-    static SummaryPicture of(Judged judged, Recording recording, @Nullable Focus focus, VariantView.Why told, Subject subject, VariantHeadline mark) {
+    static SummaryPicture of(
+            Judged judged,
+            Recording recording,
+            @Nullable Focus focus,
+            VariantView.Why told,
+            Subject subject,
+            VariantHeadline mark) {
         PictureSubject plot = Focus.plot(judged, focus, told, subject, mark);
         List<Claim> story = focus == null ? List.of() : judged.claims(focus.finding());
-        return StoryDiagram.of(judged, story.isEmpty() ? TransactionStories.ofScript(judged.dossier()) : story)
+        return StoryDiagram.of(
+                        judged,
+                        story.isEmpty() ? TransactionStories.ofScript(judged.dossier()) : story)
                 .map(diagram -> SummaryPicture.of(recording, plot, diagram, mark.wrong()))
                 .orElseGet(() -> SummaryPicture.of(
-                        recording, plot, judged.run().trace(), focus == null ? Explanation.ofSessions(judged.dossier()) : story, mark.wrong()));
+                        recording,
+                        plot,
+                        judged.run().trace(),
+                        focus == null ? Explanation.ofSessions(judged.dossier()) : story,
+                        mark.wrong()));
     }
 }

@@ -1,8 +1,5 @@
 package dev.anachron.page;
 
-import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.Narrator;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -11,6 +8,8 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.engine.Run;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Narrator;
 import dev.anachron.history.Operation;
 import dev.anachron.page.VariantView.Why;
 import dev.anachron.picture.layout.TimeSpan;
@@ -63,7 +62,8 @@ record Focus(
      */
     static Optional<Focus> of(Judged judged, Subject subject, VariantHeadline mark) {
         return of(judged, subject)
-                .filter(focus -> !mark.good() || judged.expectsBroken(focus.finding().checker()))
+                .filter(focus ->
+                        !mark.good() || judged.expectsBroken(focus.finding().checker()))
                 .filter(focus -> !focus.isBareNumber(judged))
                 .or(() -> incident(judged, subject).map(finding -> of(finding, judged)));
     }
@@ -94,7 +94,9 @@ record Focus(
         if (open && VariantHeadline.outageNanos(judged) > 0) {
             return judged.explainedNumber(Subject.OUTAGE);
         }
-        return open || subject.name().equals("aborts") ? judged.explainedNumber("aborts") : Optional.empty();
+        return open || subject.name().equals("aborts")
+                ? judged.explainedNumber("aborts")
+                : Optional.empty();
     }
 
     /** The violation of the promise that the question is about, or else another one. */
@@ -107,15 +109,16 @@ record Focus(
                 .or(() -> counted(judged, subject))
                 .or(() -> graver(judged, subject))
                 .or(() -> exceeded(judged, subject))
-.or(judged::mostTelling)
-.map(finding -> of(finding, judged));
+                .or(judged::mostTelling)
+                .map(finding -> of(finding, judged));
     }
 
     /** Whether the scenario or the command is about the main violation. */
     static boolean isAboutMain(Judged judged) {
-        return judged.blame() != null || judged.mostTelling()
-                .filter(finding -> !judged.met() || judged.expectsBroken(finding.checker()))
-                .isPresent();
+        return judged.blame() != null
+                || judged.mostTelling()
+                        .filter(finding -> !judged.met() || judged.expectsBroken(finding.checker()))
+                        .isPresent();
     }
 
     /** The limit that the question is about, if it is exceeded and has a story. */
@@ -214,16 +217,20 @@ record Focus(
     /** The steps of the story; the evidence if there is none. */
     List<Evidence> steps(Judged judged) {
         // The faults behind a number are only looked for if an expectation limits it.
-        boolean blamed = !isNumber(judged) || judged.limits().stream().anyMatch(one -> one.checker().equals(finding.checker()));
-        List<Evidence> steps = new Narrator(judged.dossier()).sentences(judged.claims(finding).stream()
-                .filter(claim -> blamed || !(claim instanceof Conclusion.Cause))
-                .toList());
+        boolean blamed = !isNumber(judged)
+                || judged.limits().stream()
+                        .anyMatch(one -> one.checker().equals(finding.checker()));
+        List<Evidence> steps = new Narrator(judged.dossier())
+                .sentences(judged.claims(finding).stream()
+                        .filter(claim -> blamed || !(claim instanceof Conclusion.Cause))
+                        .toList());
         return steps.isEmpty() ? finding.verdict().evidence() : steps;
     }
 
     /** The verdict in one line. That of a number names its subject itself. */
     String heading(Judged judged) {
-        return (isNumber(judged) ? "" : finding.checker() + ": ") + finding.verdict().reason();
+        return (isNumber(judged) ? "" : finding.checker() + ": ")
+                + finding.verdict().reason();
     }
 
     /** The stretch to enlarge. */

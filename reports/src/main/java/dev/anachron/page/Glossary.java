@@ -41,7 +41,7 @@ public final class Glossary {
                     "r + w",
                     "w + r",
                     "w = ",
-"w=",
+                    "w=",
                     "r = "),
             term("p50 is the median: half of the values are at most this large.", "p50"),
             term("p99 is the 99th percentile: 99 % of the values are at most this large.", "p99"),
@@ -233,7 +233,8 @@ public final class Glossary {
             int end = place + spelling.length();
             boolean begins = place == 0 || !joins(text.charAt(place - 1));
             boolean ends = end >= text.length()
-                    || spelling.endsWith(" ") || spelling.endsWith("=")
+                    || spelling.endsWith(" ")
+                    || spelling.endsWith("=")
                     || !joins(text.charAt(end))
                     || (text.charAt(end) == '.'
                             && (end + 1 == text.length() || text.charAt(end + 1) == ' '));

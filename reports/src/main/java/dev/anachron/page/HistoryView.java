@@ -70,7 +70,12 @@ public final class HistoryView {
 
     private VariantView section() {
         return new VariantView(
-                VariantRow.of(judged, ANCHOR, answer.explained().checker(), answer.mark(), Distinction.NONE),
+                VariantRow.of(
+                        judged,
+                        ANCHOR,
+                        answer.explained().checker(),
+                        answer.mark(),
+                        Distinction.NONE),
                 counts(),
                 proof(),
                 List.of(),

@@ -1,9 +1,8 @@
 package dev.anachron.page;
 
-import dev.anachron.check.measure.Waits;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.measure.Waits;
 import dev.anachron.engine.Run.FaultReport;
 import dev.anachron.history.Operation;
 import dev.anachron.page.VariantView.Step;
@@ -129,9 +128,13 @@ public record Lesson(List<Question> questions) {
             if (focus.isNumber(judged) && wrong == null) {
                 return quiet(judged).or(() -> Optional.of(broken(judged, focus, why)));
             }
-            return Optional.of(wrong != null && wrong.ok() && wrong.isRead() && Waits.isAbout(focus.finding().checker())
-                    ? answered(judged, wrong, focus.finding().verdict().reason())
-                    : broken(judged, focus, why));
+            return Optional.of(
+                    wrong != null
+                                    && wrong.ok()
+                                    && wrong.isRead()
+                                    && Waits.isAbout(focus.finding().checker())
+                            ? answered(judged, wrong, focus.finding().verdict().reason())
+                            : broken(judged, focus, why));
         }
         return why.steps().stream()
                 .findFirst()

@@ -9,7 +9,7 @@ final class Numbers {
             Map.entry("converged-after", "well again after"),
             Map.entry("availability", "share of the time without waiting in vain"),
             Map.entry("aborts", "aborted attempts"),
-Map.entry("elections", "elections won"),
+            Map.entry("elections", "elections won"),
             Map.entry("stale-reads", "reads that returned an old value"),
             Map.entry("lost-writes", "acknowledged writes lost"),
             Map.entry("lost-updates", "acknowledged writes under a lock lost"),

@@ -127,7 +127,9 @@ public record PageView(
 
     /** The parts of the rest, which opens on request; none for a short story. */
     public List<String> storyRest() {
-        String rest = story.strip().substring(Texts.opening(story, SHORT_STORY).length()).strip();
+        String rest = story.strip()
+                .substring(Texts.opening(story, SHORT_STORY).length())
+                .strip();
         return rest.isEmpty() || story.length() <= SHORT_STORY ? List.of() : parts(rest);
     }
 
@@ -184,7 +186,9 @@ public record PageView(
                             report.commandOfAll(),
                             report.sets(),
                             events,
-                            report.scenario().told(), saved, Distinction.of(judged, report));
+                            report.scenario().told(),
+                            saved,
+                            Distinction.of(judged, report));
                     VariantHeadline mark = VariantHeadline.of(judged, subject, report);
                     return VariantView.of(judged, scene, promise, subject, mark, reference, films);
                 })
@@ -214,11 +218,13 @@ public record PageView(
     }
 
     /** A derived answer tells of one variant, so the picture must show that one. */
-    private static SubjectSelector.Choice pictured(Report report, Subject subject, List<VariantView> variants) {
+    private static SubjectSelector.Choice pictured(
+            Report report, Subject subject, List<VariantView> variants) {
         if (!AuthorTemplates.of(report, subject).isEmpty()) {
             return SubjectSelector.choice(report, subject, variants);
         }
-        return new SubjectSelector.Choice(variants.get(DerivedAnswer.mainVariant(report, subject)).row().anchor());
+        return new SubjectSelector.Choice(
+                variants.get(DerivedAnswer.mainVariant(report, subject)).row().anchor());
     }
 
     private static Badge met(Report report) {

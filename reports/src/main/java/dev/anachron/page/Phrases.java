@@ -29,13 +29,20 @@ final class Phrases {
 
     /** The words of {@link #NUMBERS} after a 1, if they differ. */
     private static final Map<String, String> SINGULAR = Map.of(
-            "aborts", "attempt aborted",
-"elections", "election won",
-            "refused-writes", "write refused",
-            "woken-at-once", "client woken at once",
-            "messages-per-operation", "message per operation",
-            "siblings.max", "value in one answer",
-            "staleness.versions.max", "version behind at most");
+            "aborts",
+            "attempt aborted",
+            "elections",
+            "election won",
+            "refused-writes",
+            "write refused",
+            "woken-at-once",
+            "client woken at once",
+            "messages-per-operation",
+            "message per operation",
+            "siblings.max",
+            "value in one answer",
+            "staleness.versions.max",
+            "version behind at most");
 
     /** Numbers that are neither good nor bad in themselves. */
     private static final Map<String, String> NUMBERS = Map.ofEntries(
@@ -43,8 +50,8 @@ final class Phrases {
             Map.entry("unavailable-for", "without an answer"),
             Map.entry("converged-after", "until all was well again"),
             Map.entry("aborts", "attempts aborted"),
-Map.entry("longest-queue", "in the longest queue"),
-Map.entry("elections", "elections won"),
+            Map.entry("longest-queue", "in the longest queue"),
+            Map.entry("elections", "elections won"),
             Map.entry("refused-writes", "writes refused"),
             Map.entry("wake-ups", "wake-ups"),
             Map.entry("woken-at-once", "clients woken at once"),

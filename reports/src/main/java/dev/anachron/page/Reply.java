@@ -1,7 +1,5 @@
 package dev.anachron.page;
 
-
-
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Expectation;
@@ -82,7 +80,9 @@ public record Reply(String word, List<Part> parts, String more) {
         return new Reply(
                 word(report, written),
                 new DerivedAnswer(report, subject).parts(),
-                withheld ? "The author's answer is left out: it was written for another set-up or seed." : "");
+                withheld
+                        ? "The author's answer is left out: it was written for another set-up or seed."
+                        : "");
     }
 
     /**

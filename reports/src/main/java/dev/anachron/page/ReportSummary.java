@@ -2,7 +2,6 @@ package dev.anachron.page;
 
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.report.Judged;
-
 import dev.anachron.report.Report;
 
 import java.util.List;
@@ -59,5 +58,4 @@ public final class ReportSummary {
         return Focus.of(judged, subject, headline(judged))
                 .map(focus -> new Story(focus.heading(judged), focus.steps(judged)));
     }
-
 }

@@ -1,12 +1,13 @@
 package dev.anachron.page;
 
-import java.util.Comparator;
-import dev.anachron.report.Judged;
-import java.util.List;
-import dev.anachron.check.MeasureSentences;
-import java.util.Optional;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.MeasureSentences;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.report.Judged;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The result of one variant as clauses. They say what its {@link VariantHeadline} says. */
@@ -29,7 +30,9 @@ final class ResultSentences {
         // A promise can break without any of the errors that are counted for it.
         String promise = Phrases.promiseOf(subject);
         boolean uncounted = !(Findings.number(judged, subject) > 0)
-                && Findings.status(judged, promise).filter(status -> status != Status.VALID).isPresent();
+                && Findings.status(judged, promise)
+                        .filter(status -> status != Status.VALID)
+                        .isPresent();
         return Findings.named(judged, uncounted ? promise : subject)
                 .map(finding -> PromiseSentences.clause(finding.checker(), finding.status()))
                 .or(() -> Findings.measured(judged, subject)
@@ -40,11 +43,13 @@ final class ResultSentences {
 
     private static String unharmed(Judged judged) {
         long silence = VariantHeadline.outageNanos(judged);
-        return TwoHolders.of(judged).map(TwoHolders::clause).orElseGet(() -> silence > 0
-                ? silence(silence)
-                : Findings.names(judged.findings(), Status.UNKNOWN).isEmpty()
-                        ? kept(judged)
-                        : "no broken promise was found");
+        return TwoHolders.of(judged)
+                .map(TwoHolders::clause)
+                .orElseGet(() -> silence > 0
+                        ? silence(silence)
+                        : Findings.names(judged.findings(), Status.UNKNOWN).isEmpty()
+                                ? kept(judged)
+                                : "no broken promise was found");
     }
 
     private static String kept(Judged judged) {
@@ -62,14 +67,19 @@ final class ResultSentences {
     /** The clause with what it must not hide: grave harm, the lack of a test, or an outage. */
     static String qualified(Judged judged, Subject subject, VariantHeadline mark) {
         return clause(judged, subject.in(judged).name())
-                + reservation(judged, subject, mark).map(one -> (mark.wrong() ? " and " : ", but ") + one).orElse("");
+                + reservation(judged, subject, mark)
+                        .map(one -> (mark.wrong() ? " and " : ", but ") + one)
+                        .orElse("");
     }
 
     static Optional<String> reservation(Judged judged, Subject subject, VariantHeadline mark) {
         Subject asked = subject.in(judged);
         Optional<Harm> harm = subject.name().equals(Subject.OUTCOME)
-                ? Harm.of(judged).stream().filter(one -> one.isLasting() && !one.isAbout(asked.name())).findFirst()
-                : VariantHeadline.besides(judged, asked, mark).filter(one -> one.isGrave() || judged.expectsBroken(one.promise()));
+                ? Harm.of(judged).stream()
+                        .filter(one -> one.isLasting() && !one.isAbout(asked.name()))
+                        .findFirst()
+                : VariantHeadline.besides(judged, asked, mark)
+                        .filter(one -> one.isGrave() || judged.expectsBroken(one.promise()));
         if (harm.isPresent() || mark.wrong()) {
             return harm.map(one -> clause(judged, one.subject()));
         } else if (!judged.vacuity().isEmpty()) {

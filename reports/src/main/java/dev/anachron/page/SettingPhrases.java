@@ -1,30 +1,30 @@
 package dev.anachron.page;
 
-
-import dev.anachron.spi.Requirement;
-import java.util.Set;
-
-import java.util.Comparator;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+import dev.anachron.base.Distribution;
 import dev.anachron.base.Enumerations;
-import java.util.List;
-import java.util.Map;
-import dev.anachron.base.SimTime;
-
 import dev.anachron.base.Latency;
 import dev.anachron.base.Shares;
-import dev.anachron.base.Distribution;
+import dev.anachron.base.SimTime;
+import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Settings of a protocol or a workload as phrases that can follow "with". */
 final class SettingPhrases {
 
-    private static final Map<String, String> QUORUMS = Map.of("replicas", "N", "read-quorum", "R", "write-quorum", "W");
+    private static final Map<String, String> QUORUMS =
+            Map.of("replicas", "N", "read-quorum", "R", "write-quorum", "W");
 
     /** Choices whose value comes first, as in {@code async replication}. */
-    private static final List<String> NOUNS = List.of("reads", "replication", "read-repair", "versions", "fencing", "failover", "timestamps");
+    private static final List<String> NOUNS = List.of(
+            "reads", "replication", "read-repair", "versions", "fencing", "failover", "timestamps");
 
     private SettingPhrases() {}
 
@@ -34,23 +34,38 @@ final class SettingPhrases {
         List<String> pair = List.of("read-quorum", "write-quorum");
         boolean quorums = pair.stream().anyMatch(name -> !own.agree(other, name));
         return declared.stream()
-                .filter(one -> !own.agree(other, one.name()) || (quorums && pair.contains(one.name()) && own.has(one.name())))
+                .filter(one -> !own.agree(other, one.name())
+                        || (quorums && pair.contains(one.name()) && own.has(one.name())))
                 .filter(one -> !isSwitchedOff(one, declared, own, other))
-.sorted(Comparator.comparing(one -> QUORUMS.getOrDefault(one.name(), "other")))
-                .map(one -> own.has(one.name()) ? phrase(one, own) : spaced(one.name()) + " not set")
+                .sorted(Comparator.comparing(one -> QUORUMS.getOrDefault(one.name(), "other")))
+                .map(one ->
+                        own.has(one.name()) ? phrase(one, own) : spaced(one.name()) + " not set")
                 .toList();
     }
 
     /** Whether another difference takes the effect from a setting, whose value would then mislead. */
-    private static boolean isSwitchedOff(Setting setting, List<Setting> declared, Settings own, Settings other) {
-        boolean comparable = declared.stream().allMatch(one -> one.fallback().isEmpty() || other.has(one.name()));
-        return comparable && setting.requirements().stream()
-                .anyMatch(one -> one.name().isEmpty() && !isMet(one, own) && isMet(one, other));
+    private static boolean isSwitchedOff(
+            Setting setting, List<Setting> declared, Settings own, Settings other) {
+        boolean comparable = declared.stream()
+                .allMatch(one -> one.fallback().isEmpty() || other.has(one.name()));
+        return comparable
+                && setting.requirements().stream()
+                        .anyMatch(one ->
+                                one.name().isEmpty() && !isMet(one, own) && isMet(one, other));
     }
 
     private static boolean isMet(Requirement requirement, Settings values) {
-        return requirement.test().test(new Requirement.Situation(
-                values, List.of(values), 2, Set.of(), Set.of(), Set.of(), Set.of(), SimTime.NEVER));
+        return requirement
+                .test()
+                .test(new Requirement.Situation(
+                        values,
+                        List.of(values),
+                        2,
+                        Set.of(),
+                        Set.of(),
+                        Set.of(),
+                        Set.of(),
+                        SimTime.NEVER));
     }
 
     private static String phrase(Setting setting, Settings values) {
@@ -59,10 +74,16 @@ final class SettingPhrases {
         return switch (setting.kind()) {
             case FLAG -> words + (values.flag(name) ? "on" : "off");
             case CHOICE, WORD -> choice(name, values.word(name));
-            case NUMBER, NODES, PEERS -> (QUORUMS.containsKey(name) ? QUORUMS.get(name) + "=" : words + "= ") + values.number(name);
+            case NUMBER, NODES, PEERS ->
+                (QUORUMS.containsKey(name) ? QUORUMS.get(name) + "=" : words + "= ")
+                        + values.number(name);
             case DURATION, SIGNED_DURATION -> words + time(values.duration(name));
             case DURATION_RANGE -> words + range(values.range(name));
-            case DURATIONS -> words + Enumerations.all(values.durations(name).stream().map(SettingPhrases::time).toList());
+            case DURATIONS ->
+                words
+                        + Enumerations.all(values.durations(name).stream()
+                                .map(SettingPhrases::time)
+                                .toList());
             case LATENCY -> words + latency(values.latency(name));
             case DECIMAL -> words + Digits.text(values.decimal(name), 3);
             case SHARE -> Shares.percent(values.share(name)) + " " + spaced(name);
@@ -78,7 +99,9 @@ final class SettingPhrases {
         } else if (name.equals("isolation")) {
             return spaced(value) + (value.contains("-") ? "" : " isolation");
         }
-        return NOUNS.contains(name) ? value + " " + spaced(name) : spaced(name) + " ‘" + spaced(value) + "’";
+        return NOUNS.contains(name)
+                ? value + " " + spaced(name)
+                : spaced(name) + " ‘" + spaced(value) + "’";
     }
 
     private static String names(String name, List<String> values) {
@@ -90,11 +113,14 @@ final class SettingPhrases {
     }
 
     private static String range(Settings.Range range) {
-        return time(range.lowNanos()) + (range.lowNanos() == range.highNanos() ? "" : " to " + time(range.highNanos()));
+        return time(range.lowNanos())
+                + (range.lowNanos() == range.highNanos() ? "" : " to " + time(range.highNanos()));
     }
 
     static String latency(Latency latency) {
-        return latency.nanos() instanceof Distribution.Constant constant ? time((long) constant.value()) : latency.text();
+        return latency.nanos() instanceof Distribution.Constant constant
+                ? time((long) constant.value())
+                : latency.text();
     }
 
     /** A time as its author chose it, without the rounding of measured ones. */
@@ -102,7 +128,9 @@ final class SettingPhrases {
         if (nanos == SimTime.NEVER) {
             return "unlimited";
         }
-        return Math.abs(nanos) >= SimTime.SECOND ? Digits.text(nanos / 1e9, 3) + " s" : Digits.text(SimTime.toMillis(nanos), 3) + " ms";
+        return Math.abs(nanos) >= SimTime.SECOND
+                ? Digits.text(nanos / 1e9, 3) + " s"
+                : Digits.text(SimTime.toMillis(nanos), 3) + " ms";
     }
 
     static String spaced(String name) {

@@ -1,7 +1,6 @@
 package dev.anachron.page;
 
 import dev.anachron.base.Counts;
-
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Png;

@@ -1,7 +1,5 @@
 package dev.anachron.page;
 
-import dev.anachron.trace.TraceEvent;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Interval;
@@ -19,6 +17,7 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Sentence;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Noted;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -94,7 +93,8 @@ public final class SubjectSelector {
         }
         Optional<VariantView> wrong = Stream.concat(mentioned.stream(), variants.stream())
                 .filter(variant -> variant.row().mark().wrong())
-                .max(Comparator.comparing(variant -> shows(report.variants().get(variants.indexOf(variant)), subject)));
+                .max(Comparator.comparing(variant ->
+                        shows(report.variants().get(variants.indexOf(variant)), subject)));
         if (wrong.isPresent()) {
             return new Choice(wrong.orElseThrow().row().anchor());
         }
@@ -111,7 +111,9 @@ public final class SubjectSelector {
     private static boolean shows(Judged judged, Subject subject) {
         return !Phrases.toldBy(subject.name()).equals("durability")
                 || Focus.of(judged, subject)
-                        .filter(focus -> focus.wrong() != null && SimilarViolations.kind(judged.dossier(), focus, focus.wrong()) == Kind.LOST)
+                        .filter(focus -> focus.wrong() != null
+                                && SimilarViolations.kind(judged.dossier(), focus, focus.wrong())
+                                        == Kind.LOST)
                         .isPresent();
     }
 
@@ -201,7 +203,12 @@ public final class SubjectSelector {
                 feats.add(feat(one.noted(), wrong));
             } else if (one.operation() < 0 && !one.parties().isEmpty()) {
                 feats.add(new Feat(
-                        one.atNanos(), one.parties().get(0).name(), one.text(), "", wrong, TraceEvent.NO_INPUT));
+                        one.atNanos(),
+                        one.parties().get(0).name(),
+                        one.text(),
+                        "",
+                        wrong,
+                        TraceEvent.NO_INPUT));
             }
         }
         return feats;
@@ -220,7 +227,9 @@ public final class SubjectSelector {
             does = "is elected " + role.role() + " of " + role.era() + " " + role.epoch();
         } else if (fact instanceof Fact.Lease lease && lease.change() == Fact.Lease.Change.GIVEN) {
             String what = lease.lock().equals(Command.Acquire.ELECTION) ? "the lead" : "the lock";
-            does = lease.client().equals(noted.node()) ? "takes " + what : "gives " + what + " to " + lease.client().name();
+            does = lease.client().equals(noted.node())
+                    ? "takes " + what
+                    : "gives " + what + " to " + lease.client().name();
         } else if (fact instanceof Fact.SessionEnds end) {
             does = "ends session " + end.session() + ":";
         } else if (fact instanceof Fact.Commit commit) {

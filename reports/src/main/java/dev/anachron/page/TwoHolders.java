@@ -80,9 +80,12 @@ record TwoHolders(Operation earlier, Operation later, long heardNanos) {
 
     /** The clients and times as a clause. */
     String clause() {
-        return brief() + ": " + later.client() + " took over at " + SimTime.moment(later.returnedNanos())
+        return brief() + ": " + later.client() + " took over at "
+                + SimTime.moment(later.returnedNanos())
                 + ", and " + earlier.client()
-                + (heardNanos == SimTime.NEVER ? " never heard" : " heard only at " + SimTime.moment(heardNanos))
+                + (heardNanos == SimTime.NEVER
+                        ? " never heard"
+                        : " heard only at " + SimTime.moment(heardNanos))
                 + " that its session had ended";
     }
 }

@@ -28,7 +28,8 @@ public record VariantRow(
         Badge safety,
         List<Expected> expectations,
         VariantHeadline mark,
-        TransactionCost transactions, Distinction distinction) {
+        TransactionCost transactions,
+        Distinction distinction) {
     /** The first sentences of a story may have this many characters. */
     private static final int OPENING = 95;
 
@@ -36,26 +37,46 @@ public record VariantRow(
 
     /** A row without a distinction. */
     public VariantRow(
-        String anchor,
-        String name,
-        String story,
-        List<String> changes,
-        List<String> vacuous,
-        Badge promises,
-        Badge linearizable,
-        Badge asked,
-        String staleReads,
-        String readMedian,
-        String readTail,
-        String writeTail,
-        String availability,
-        String longestWait,
-        String elections,
-        Badge safety,
-        List<Expected> expectations,
-        VariantHeadline mark,
-        TransactionCost transactions) {
-        this(anchor, name, story, changes, vacuous, promises, linearizable, asked, staleReads, readMedian, readTail, writeTail, availability, longestWait, elections, safety, expectations, mark, transactions, Distinction.NONE);
+            String anchor,
+            String name,
+            String story,
+            List<String> changes,
+            List<String> vacuous,
+            Badge promises,
+            Badge linearizable,
+            Badge asked,
+            String staleReads,
+            String readMedian,
+            String readTail,
+            String writeTail,
+            String availability,
+            String longestWait,
+            String elections,
+            Badge safety,
+            List<Expected> expectations,
+            VariantHeadline mark,
+            TransactionCost transactions) {
+        this(
+                anchor,
+                name,
+                story,
+                changes,
+                vacuous,
+                promises,
+                linearizable,
+                asked,
+                staleReads,
+                readMedian,
+                readTail,
+                writeTail,
+                availability,
+                longestWait,
+                elections,
+                safety,
+                expectations,
+                mark,
+                transactions,
+                Distinction.NONE);
     }
 
     /**
@@ -72,8 +93,13 @@ public record VariantRow(
 
         /** The line in words: {@code aborted attempts: at least 1}. */
         public String words() {
-            String demand = written.demand().replace("<=", "at most ").replace(">=", "at least ")
-                    .replace("<", "less than ").replace(">", "more than ").replace("=", "").replace("  ", " ");
+            String demand = written.demand()
+                    .replace("<=", "at most ")
+                    .replace(">=", "at least ")
+                    .replace("<", "less than ")
+                    .replace(">", "more than ")
+                    .replace("=", "")
+                    .replace("  ", " ");
             return Phrases.words(written.subject()) + ": " + demand.strip();
         }
 
@@ -91,7 +117,8 @@ public record VariantRow(
         if (!distinction.phrases().isEmpty()) {
             return distinction.sentence();
         }
-        return changes.isEmpty() ? "The set-up as written."
+        return changes.isEmpty()
+                ? "The set-up as written."
                 : "With " + String.join(", ", changes) + ".";
     }
 
@@ -125,7 +152,12 @@ public record VariantRow(
         return !List.of("0", Texts.NOTHING).contains(elections);
     }
 
-    static VariantRow of(Judged judged, String anchor, String promise, VariantHeadline mark, Distinction distinction) {
+    static VariantRow of(
+            Judged judged,
+            String anchor,
+            String promise,
+            VariantHeadline mark,
+            Distinction distinction) {
         return new VariantRow(
                 anchor,
                 judged.variant().name(),
@@ -145,7 +177,8 @@ public record VariantRow(
                 safety(judged),
                 expected(judged),
                 mark,
-                TransactionCost.of(judged), distinction);
+                TransactionCost.of(judged),
+                distinction);
     }
 
     private static String wait(double millis) {

@@ -1,7 +1,5 @@
 package dev.anachron.page;
 
-import java.util.Optional;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
@@ -19,8 +17,6 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.layout.TimeSpan;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.chart.Chart;
-
-import dev.anachron.picture.view.summary.PictureSubject;
 import dev.anachron.picture.view.summary.SummaryPicture;
 import dev.anachron.picture.view.timeline.Highlights;
 import dev.anachron.picture.view.timeline.OperationTimeline;
@@ -37,6 +33,7 @@ import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Told;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -260,9 +257,12 @@ public record VariantView(
             VariantHeadline mark,
             @Nullable Reference reference,
             Function<Film, String> films) {
-        // A derived answer also explains a number within its limit, and story and picture follow it.
+        // A derived answer also explains a number within its limit, and story and picture follow
+        // it.
         Focus focus = Focus.of(judged, subject, mark)
-                .or(() -> scene.told().answer().isEmpty() ? Focus.ofNumber(judged, subject) : Optional.empty())
+                .or(() -> scene.told().answer().isEmpty()
+                        ? Focus.ofNumber(judged, subject)
+                        : Optional.empty())
                 .orElse(null);
         Why told = focus != null
                 ? why(judged, focus)
@@ -274,9 +274,10 @@ public record VariantView(
                 : focus == null ? told : PrecedingAnswer.with(judged, focus, told);
         Recording recording =
                 FilmRecorder.record(judged, HighlightSelector.cues(judged, focus, why, scene));
-        
+
         return new VariantView(
-                VariantRow.of(judged, scene.anchor(), promise, mark, scene.distinction()), story(judged),
+                VariantRow.of(judged, scene.anchor(), promise, mark, scene.distinction()),
+                story(judged),
                 why,
                 blame(judged),
                 judged.odds().turns().stream().map(VariantView::turn).toList(),
@@ -316,7 +317,9 @@ public record VariantView(
             String command,
             List<String> sets,
             long events,
-            Told told, boolean saved, Distinction distinction) {
+            Told told,
+            boolean saved,
+            Distinction distinction) {
         String anchor() {
             return "variant-" + number;
         }
@@ -387,7 +390,8 @@ public record VariantView(
     /** The explanation of an error that breaks no promise. */
     private static Why unpromised(Judged judged, Subject subject, VariantHeadline mark) {
         boolean kept = Findings.names(judged.findings(), Status.INVALID).isEmpty();
-        String heading = Texts.sentence(ResultSentences.clause(judged, subject.in(judged).name()));
+        String heading =
+                Texts.sentence(ResultSentences.clause(judged, subject.in(judged).name()));
         return new Why(
                 "Why it broke",
                 kept
@@ -399,12 +403,14 @@ public record VariantView(
     }
 
     private static Why why(Judged judged, Focus focus) {
-        
+
         List<Evidence> told = focus.steps(judged);
         boolean waited = Waits.isAbout(focus.finding().checker());
         return new Why(
-                waited ? "What was waited for" : focus.isError(judged) ? "Why it broke" : "What happened",
-focus.heading(judged),
+                waited
+                        ? "What was waited for"
+                        : focus.isError(judged) ? "Why it broke" : "What happened",
+                focus.heading(judged),
                 told.stream()
                         .map(s -> Step.of(
                                 s.atNanos(), s.operation(), Texts.closed(s.text()), s.parties()))
@@ -434,7 +440,10 @@ focus.heading(judged),
             return new Timeline(overview, "", "");
         }
         String heading = focus != null
-                ? (focus.isError(judged) ? "The moment of the violation, " : "The decisive moment, ") + span.text()
+                ? (focus.isError(judged)
+                                ? "The moment of the violation, "
+                                : "The decisive moment, ")
+                        + span.text()
                 : "The same moment here, " + span.text();
         return new Timeline(
                 overview, heading, Svg.render(OperationTimeline.closeUp(judged, highlights, span)));

@@ -1,17 +1,13 @@
 package dev.anachron.page;
 
-import dev.anachron.explain.Safeguards;
-
-import dev.anachron.explain.WaitStories;
-
-
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.explain.Exchange;
-
 import dev.anachron.explain.Narrator;
 import dev.anachron.explain.Path;
+import dev.anachron.explain.Safeguards;
+import dev.anachron.explain.WaitStories;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.page.VariantView.Reference;
@@ -38,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class WhyItHeld {
     private static final int FEW = 2;
-    
 
     private final Judged judged;
     private final @Nullable Reference reference;
@@ -112,7 +107,7 @@ final class WhyItHeld {
         if (reference == null || !kept.equals(reference.finding().checker())) {
             return "";
         }
-        
+
         Variant there = reference.judged().variant();
         String broke = " ‘" + there.name() + "’ "
                 + (Phrases.counts(kept) ? "had such errors" : "broke this promise");

@@ -1,13 +1,8 @@
 package dev.anachron.report;
 
-import java.util.concurrent.ConcurrentHashMap;
-
-import dev.anachron.check.Dossier.Question;
-
-import dev.anachron.explain.LargestBreach;
-
 import dev.anachron.base.Command;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Limit;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.clock.ClockSteps;
@@ -21,6 +16,7 @@ import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Explanation;
+import dev.anachron.explain.LargestBreach;
 import dev.anachron.explain.Narrator;
 import dev.anachron.history.Operation;
 import dev.anachron.scenario.Drawn;
@@ -34,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,9 +65,11 @@ public record Judged(
     private static final String DURABILITY = "durability";
 
     /** The stories that were found so far, since answer, picture and transcript all ask for the same ones. */
-    private static final Question<Map<StoryKey, List<Claim>>> STORIES = run -> new ConcurrentHashMap<>();
+    private static final Question<Map<StoryKey, List<Claim>>> STORIES =
+            run -> new ConcurrentHashMap<>();
 
-    private record StoryKey(String subject, Verdict verdict, @Nullable Causes causes) {}
+    private record StoryKey(
+            String subject, Verdict verdict, @Nullable Causes causes) {}
 
     /** A result without blame, odds and needs. */
     public Judged(
@@ -188,8 +187,8 @@ public record Judged(
     public List<Finding> unanswered() {
         boolean told = findings.stream().anyMatch(this::explains);
         return limits().stream()
-                .filter(finding -> isAlwaysTold(finding)
-                        || ((isUnmet(finding) || !told) && hasStory(finding)))
+                .filter(finding ->
+                        isAlwaysTold(finding) || ((isUnmet(finding) || !told) && hasStory(finding)))
                 .toList();
     }
 
@@ -216,13 +215,15 @@ public record Judged(
         return limits().stream()
                 .filter(limit -> limit.checker().equals(name))
                 .findFirst()
-                .or(() -> Limits.measure(name).flatMap(measure -> limit(new Limit(measure, name, number -> number == 0))))
+                .or(() -> Limits.measure(name)
+                        .flatMap(measure -> limit(new Limit(measure, name, number -> number == 0))))
                 .filter(this::hasStory);
     }
 
     /** Every finding with a story. */
     public List<Finding> explained() {
-        List<Finding> told = Stream.concat(findings.stream().filter(this::explains), unanswered().stream())
+        List<Finding> told = Stream.concat(
+                        findings.stream().filter(this::explains), unanswered().stream())
                 .toList();
         // Without expectations, the page is about whatever broke.
         return told.isEmpty() && expectations.isEmpty() ? mostTelling().stream().toList() : told;
@@ -248,8 +249,7 @@ public record Judged(
     /** The greatest violation of the promise, if the story is about the first one. */
     public Optional<Verdict.Evidence> largest(Finding finding) {
         return explains(finding)
-                ? LargestBreach.of(finding.verdict(), dossier)
-                        .map(new Narrator(dossier)::sentence)
+                ? LargestBreach.of(finding.verdict(), dossier).map(new Narrator(dossier)::sentence)
                 : Optional.empty();
     }
 
@@ -275,9 +275,12 @@ public record Judged(
 
     /** The story as data. */
     public List<Claim> claims(Finding finding) {
-        return dossier.answer(STORIES).computeIfAbsent(
-                new StoryKey(finding.checker(), finding.verdict(), needs.get(finding.checker())),
-                key -> Explanation.of(key.subject(), key.verdict(), dossier, causes(finding)));
+        return dossier.answer(STORIES)
+                .computeIfAbsent(
+                        new StoryKey(
+                                finding.checker(), finding.verdict(), needs.get(finding.checker())),
+                        key -> Explanation.of(
+                                key.subject(), key.verdict(), dossier, causes(finding)));
     }
 
     public boolean met() {

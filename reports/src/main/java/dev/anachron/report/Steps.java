@@ -1,11 +1,10 @@
 package dev.anachron.report;
 
-import dev.anachron.check.Verdict.Evidence;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.Operation;
 import dev.anachron.scenario.Caption;
 import dev.anachron.scenario.Setup;
@@ -71,8 +70,8 @@ public final class Steps {
         List<ScriptStep> script = setup.script();
         boolean whole = setup.clients().stream().allMatch(client -> client.workload() == null);
         List<Told> steps = new ArrayList<>();
-        chronicle.forEach(step ->
-                        steps.add(new Told(step.atNanos(), -1, "", step.text(), step.parties())));
+        chronicle.forEach(
+                step -> steps.add(new Told(step.atNanos(), -1, "", step.text(), step.parties())));
         if (captions.isEmpty() && (!whole || script.size() > MANY)) {
             return List.copyOf(steps);
         }
@@ -96,8 +95,10 @@ public final class Steps {
      * is about is left out, since the story has it.
      */
     public static List<Told> among(List<Told> story, Judged judged) {
-        // The story of a violation has the steps of the chronicle that matter; the others would follow its conclusion.
-        List<Evidence> chronicle = story.isEmpty() || judged.mostTelling().isEmpty() ? judged.chronicle() : List.of();
+        // The story of a violation has the steps of the chronicle that matter; the others would
+        // follow its conclusion.
+        List<Evidence> chronicle =
+                story.isEmpty() || judged.mostTelling().isEmpty() ? judged.chronicle() : List.of();
         if (chronicle.isEmpty() && captions(judged).isEmpty()) {
             return story;
         }

@@ -1,15 +1,14 @@
 package dev.anachron.result;
 
-import java.util.stream.Collectors;
 import java.util.Comparator;
-import java.util.stream.IntStream;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.function.Supplier;
-
 import java.util.Queue;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ForkJoinTask;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Makes and writes files on all processors. */
 final class FileQueue {
@@ -33,7 +32,9 @@ final class FileQueue {
     }
 
     void write() {
-        IntStream.range(0, Runtime.getRuntime().availableProcessors()).parallel().forEach(unused -> drain());
+        IntStream.range(0, Runtime.getRuntime().availableProcessors())
+                .parallel()
+                .forEach(unused -> drain());
     }
 
     /** Begins on another processor, and returns when these files and the further ones are written. */

@@ -1,11 +1,7 @@
 package dev.anachron.result;
 
-import dev.anachron.page.Distinction;
-import dev.anachron.picture.figure.Figure;
-
-import dev.anachron.picture.model.Drawing;
-
 import com.fasterxml.jackson.annotation.JacksonInject;
+import dev.anachron.page.Distinction;
 import dev.anachron.page.Lesson;
 import dev.anachron.page.PageView;
 import dev.anachron.page.Reply;
@@ -16,6 +12,8 @@ import dev.anachron.page.TransactionCost;
 import dev.anachron.page.VariantHeadline;
 import dev.anachron.page.VariantView.Caption;
 import dev.anachron.page.VariantView.Parties;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.summary.SummaryPicture;
 import java.util.Map;
 import tools.jackson.databind.InjectableValues;

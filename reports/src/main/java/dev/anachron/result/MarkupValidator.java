@@ -13,10 +13,11 @@ import java.util.regex.Pattern;
 final class MarkupValidator {
     private static final Pattern FILM = Pattern.compile("[A-Za-z0-9+/=]*");
     private static final Pattern TAG = Pattern.compile("<[^>]*>?");
-    private static final Pattern DRAWN = Pattern.compile("</?(?:svg|rect|path|text|tspan|title)"
-            + "(?: (?:xmlns|role|viewBox|aria-label|class|x|y|dx|width|height|d|data-op|data-omitted|text-anchor"
-            + "|font-size|font-weight|fill-opacity|stroke-width|stroke-linejoin|stroke-dasharray)=\"[^\"<>]*\""
-            + "| (?:fill|stroke)=\"(?:none|currentColor|#[0-9a-f]{6}|var\\(--[a-z-]+, #[0-9a-f]{6}\\))\")*/?>");
+    private static final Pattern DRAWN = Pattern.compile(
+            "</?(?:svg|rect|path|text|tspan|title)"
+                    + "(?: (?:xmlns|role|viewBox|aria-label|class|x|y|dx|width|height|d|data-op|data-omitted|text-anchor"
+                    + "|font-size|font-weight|fill-opacity|stroke-width|stroke-linejoin|stroke-dasharray)=\"[^\"<>]*\""
+                    + "| (?:fill|stroke)=\"(?:none|currentColor|#[0-9a-f]{6}|var\\(--[a-z-]+, #[0-9a-f]{6}\\))\")*/?>");
 
     private MarkupValidator() {}
 

@@ -1,15 +1,14 @@
 package dev.anachron.result;
 
-import dev.anachron.picture.model.Mark;
-import dev.anachron.picture.model.Style;
-import dev.anachron.picture.model.Position;
-import dev.anachron.picture.model.Segment;
-import dev.anachron.picture.model.Box;
-
 import dev.anachron.page.PageView;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Style;
 import dev.anachron.scenario.Expectation.Written;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -40,7 +39,10 @@ final class PageDataWriter {
             Series.Point.class,
             Series.Span.class,
             Series.Card.class,
-            Series.Link.class, Position.class, Segment.class, Box.class);
+            Series.Link.class,
+            Position.class,
+            Segment.class,
+            Box.class);
 
     /** Jackson writes doubles itself, since the text of the JDK differs between versions. */
     private static final JsonFactory GENERATORS = JsonFactory.builder()
@@ -114,7 +116,10 @@ final class PageDataWriter {
 
     private Map<String, Object> components(Record record) {
         Map<String, Object> components = new LinkedHashMap<>();
-        if (record instanceof Axis || record instanceof Series || record instanceof Mark || record instanceof Style) {
+        if (record instanceof Axis
+                || record instanceof Series
+                || record instanceof Mark
+                || record instanceof Style) {
             components.put(ReportJson.KIND_KEY, record.getClass().getSimpleName());
         }
         for (Method accessor :

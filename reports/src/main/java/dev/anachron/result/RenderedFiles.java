@@ -1,22 +1,20 @@
 package dev.anachron.result;
 
 import dev.anachron.page.FirstPicture;
-import java.util.LinkedHashMap;
-import java.util.Map;
-
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.TimelineFile;
 import dev.anachron.page.VariantView;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.page.VariantView.Timeline;
-
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.render.ContactSheet;
 import dev.anachron.picture.render.Svg;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -96,22 +94,29 @@ public final class RenderedFiles {
 
     private static Map<String, Supplier<Drawing>> drawings(List<Picture> pictures, String source) {
         Map<String, Supplier<Drawing>> byName = new LinkedHashMap<>();
-        pictures.forEach(picture -> byName.put(picture.name(), () -> picture.figure().drawing(source)));
+        pictures.forEach(
+                picture -> byName.put(picture.name(), () -> picture.figure().drawing(source)));
         return byName;
     }
 
     private void add(String folder, Map<String, Supplier<Drawing>> drawings) {
-        var chosen = drawings.entrySet().stream().filter(one -> rendering.has(one.getKey())).toList();
-        List<ContactSheet.Slide> slides = sheet.add(chosen.stream().map(Map.Entry::getValue).toList());
+        var chosen = drawings.entrySet().stream()
+                .filter(one -> rendering.has(one.getKey()))
+                .toList();
+        List<ContactSheet.Slide> slides =
+                sheet.add(chosen.stream().map(Map.Entry::getValue).toList());
         for (int i = 0; i < chosen.size(); i++) {
             add(folder, chosen.get(i).getKey(), chosen.get(i).getValue(), slides.get(i));
         }
     }
 
-    private void add(String folder, String name, Supplier<Drawing> drawing, ContactSheet.Slide slide) {
+    private void add(
+            String folder, String name, Supplier<Drawing> drawing, ContactSheet.Slide slide) {
         files.put(path(folder, name, "png"), Content.later(() -> Content.of(slide.png())));
         if (rendering.svg()) {
-            files.put(path(folder, name, "svg"), Content.later(() -> Content.of(Svg.file(drawing.get(), name))));
+            files.put(
+                    path(folder, name, "svg"),
+                    Content.later(() -> Content.of(Svg.file(drawing.get(), name))));
         }
     }
 

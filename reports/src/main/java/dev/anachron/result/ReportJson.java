@@ -1,8 +1,5 @@
 package dev.anachron.result;
 
-import dev.anachron.picture.model.Mark;
-import dev.anachron.picture.model.Style;
-
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -14,6 +11,8 @@ import dev.anachron.page.PageView;
 import dev.anachron.page.VariantRow;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Style;
 import dev.anachron.scenario.Expectation.Written;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +54,9 @@ public final class ReportJson {
             .addMixIn(VariantRow.Expected.class, ExpectedKeys.class)
             .addMixIn(Written.class, Line.class)
             .addMixIn(Axis.class, Kind.class)
-            .addMixIn(Series.class, Kind.class).addMixIn(Mark.class, Kind.class).addMixIn(Style.class, Kind.class)
+            .addMixIn(Series.class, Kind.class)
+            .addMixIn(Mark.class, Kind.class)
+            .addMixIn(Style.class, Kind.class)
             .addMixIns(PageDataWriter.ROWS.stream()
                     .collect(Collectors.toMap(type -> type, type -> Row.class)))
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)

@@ -55,7 +55,8 @@ public final class ResultFiles {
      *
      * @param request the data with which the page runs the scenario itself, as JSON; empty if it cannot
      */
-    public static SortedMap<String, Content> ofPage(Report report, String request, Rendering rendering) {
+    public static SortedMap<String, Content> ofPage(
+            Report report, String request, Rendering rendering) {
         if (!rendering.page()) {
             return new TreeMap<>();
         }

@@ -1,8 +1,5 @@
 package dev.anachron.result;
 
-import java.util.Collections;
-import java.util.function.Supplier;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -12,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 
 /**
  * Writes the files of a result to the disk: all of them or none. They are written into a folder
@@ -39,7 +38,11 @@ public final class ResultFolder {
     }
 
     /** The same with further files, which this thread composes while other threads write the first ones. */
-    public static void write(Path folder, String scenario, SortedMap<String, Content> files, Supplier<SortedMap<String, Content>> further)
+    public static void write(
+            Path folder,
+            String scenario,
+            SortedMap<String, Content> files,
+            Supplier<SortedMap<String, Content>> further)
             throws CannotWriteException {
         write(folder, target -> ofResult(target, folder, scenario), files, further);
     }
@@ -49,11 +52,16 @@ public final class ResultFolder {
         List<String> in(Path target) throws IOException, CannotWriteException;
     }
 
-    static void write(Path folder, Replaceable ours, SortedMap<String, Content> files) throws CannotWriteException {
+    static void write(Path folder, Replaceable ours, SortedMap<String, Content> files)
+            throws CannotWriteException {
         write(folder, ours, files, Collections::emptySortedMap);
     }
 
-    private static void write(Path folder, Replaceable ours, SortedMap<String, Content> files, Supplier<SortedMap<String, Content>> further)
+    private static void write(
+            Path folder,
+            Replaceable ours,
+            SortedMap<String, Content> files,
+            Supplier<SortedMap<String, Content>> further)
             throws CannotWriteException {
         ResultFolder result = new ResultFolder(resolved(folder));
         try {
@@ -62,9 +70,9 @@ public final class ResultFolder {
             throw new CannotWriteException(folder, e);
         }
         filled(folder, result.target, fresh -> {
- new FileQueue(files, fresh).writeWhileComposing(further);
- fresh.swap();
- });
+            new FileQueue(files, fresh).writeWhileComposing(further);
+            fresh.swap();
+        });
     }
 
     /**
@@ -75,7 +83,7 @@ public final class ResultFolder {
             throws CannotWriteException {
         Path target = resolved(stored.folder());
         filled(stored.folder(), target, fresh -> {
- new FileQueue(files, fresh).write();
+            new FileQueue(files, fresh).write();
             for (String path : files.keySet()) {
                 makeRoom(target.resolve(path));
             }
@@ -115,8 +123,7 @@ public final class ResultFolder {
         void with(FreshFolder fresh) throws IOException, CannotWriteException;
     }
 
-    private static void filled(Path named, Path target, Step fill)
-            throws CannotWriteException {
+    private static void filled(Path named, Path target, Step fill) throws CannotWriteException {
         try (FreshFolder fresh = new FreshFolder(target)) {
             fresh.begin();
             fill.with(fresh);
@@ -126,8 +133,6 @@ public final class ResultFolder {
             throw new CannotWriteException(named, Objects.requireNonNull(e.getCause()));
         }
     }
-
-
 
     /**
      * Checks before a run whether its result can be written here.

@@ -1,16 +1,15 @@
 package dev.anachron.result;
 
 import dev.anachron.page.ReportPage;
-
-import dev.anachron.picture.figure.Figure;
-import java.util.List;
-import dev.anachron.picture.render.Png;
-
 import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.render.Png;
+
+import java.util.List;
 
 /** Loads what a report will need, for a processor that has nothing to do during a simulation. */
 public final class WarmUp {
@@ -24,8 +23,15 @@ public final class WarmUp {
         }
         Axis axis = new Axis.Numbers("time", "s", Scale.LINEAR, 0, 3);
         List<Series> series = List.of(
-                new Series.Points("points", Role.READ, Shape.CIRCLE, List.of(Series.Point.of(1, 2))),
-                new Series.Line("line", Role.WRITE, true, true, List.of(new Series.Vertex(0, 1), new Series.Vertex(2, 2))));
-        Png.render(new Figure(new Figure.Heading("Title", "Subtitle", "", ""), axis, axis, series).drawing());
+                new Series.Points(
+                        "points", Role.READ, Shape.CIRCLE, List.of(Series.Point.of(1, 2))),
+                new Series.Line(
+                        "line",
+                        Role.WRITE,
+                        true,
+                        true,
+                        List.of(new Series.Vertex(0, 1), new Series.Vertex(2, 2))));
+        Png.render(new Figure(new Figure.Heading("Title", "Subtitle", "", ""), axis, axis, series)
+                .drawing());
     }
 }

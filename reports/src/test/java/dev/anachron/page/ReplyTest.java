@@ -39,8 +39,9 @@ class ReplyTest {
     void withoutAnAuthorTheStoryAnswers() {
         assertThat(SampleReport.PAGE.answer())
                 .startsWith("In ‘local’, c1 read ")
-.contains(", because ")
-.endsWith("161 reads returned an old value, against none in ‘read-index’ and 161 in ‘lease-drift’.");
+                .contains(", because ")
+                .endsWith(
+                        "161 reads returned an old value, against none in ‘read-index’ and 161 in ‘lease-drift’.");
         assertThat(SampleReport.PAGE.subject().name()).isEqualTo("stale-reads");
     }
 
@@ -70,7 +71,8 @@ class ReplyTest {
         Report report = SampleReport.report();
         Report alone = new Report(
                 report.scenario(), 7, "", "", List.of(report.variants().get(1)));
-        assertThat(reply(alone, CAUSE, REMEDY).text()).startsWith("No read returned an old value, despite the partition");
+        assertThat(reply(alone, CAUSE, REMEDY).text())
+                .startsWith("No read returned an old value, despite the partition");
     }
 
     @Test

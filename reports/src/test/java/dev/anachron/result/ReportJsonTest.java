@@ -68,8 +68,8 @@ class ReportJsonTest {
     @Test
     void everyFileIsRenderedAgainWithTheSameBytes() throws Exception {
         var report = Example.report("base", "lease");
- var files = ResultFiles.ofRuns(report, TEXTS);
- files.putAll(ResultFiles.ofPage(report, TEXTS.request(), EVERYTHING));
+        var files = ResultFiles.ofRuns(report, TEXTS);
+        files.putAll(ResultFiles.ofPage(report, TEXTS.request(), EVERYTHING));
         PageView stored =
                 read(text(files, "report.json"), of(PageView.of(Example.report("base", "lease"))));
         assertThat(bytes(RenderedFiles.of(stored, "", EVERYTHING)))

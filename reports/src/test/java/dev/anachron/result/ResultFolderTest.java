@@ -137,9 +137,10 @@ class ResultFolderTest {
         ResultFolder.write(folder, scenario, files("base"));
         List<String> before = FreshFolder.names(folder);
 
-        assertThatThrownBy(() -> ResultFolder.write(folder, scenario, files("base", "lease"), () -> {
-                    throw new IllegalStateException("no page");
-                }))
+        assertThatThrownBy(
+                        () -> ResultFolder.write(folder, scenario, files("base", "lease"), () -> {
+                            throw new IllegalStateException("no page");
+                        }))
                 .hasMessage("no page");
 
         assertThat(FreshFolder.names(folder)).isEqualTo(before);

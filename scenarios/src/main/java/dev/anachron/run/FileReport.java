@@ -1,6 +1,5 @@
 package dev.anachron.run;
 
-
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
@@ -228,6 +227,8 @@ public final class FileReport {
                 fault.effects(),
                 fault.links(),
                 fault.number(),
-                fault.planned(), fault.type(), fault.label());
+                fault.planned(),
+                fault.type(),
+                fault.label());
     }
 }

@@ -28,10 +28,12 @@ public final class ResultWriter {
             Report report, Loaded loaded, String request, Path folder, Rendering rendering)
             throws CannotWriteException {
         ScenarioTexts texts = texts(loaded, request);
-        ResultFolder.write(folder, report.scenario().name(), ResultFiles.ofRuns(report, texts),
+        ResultFolder.write(
+                folder,
+                report.scenario().name(),
+                ResultFiles.ofRuns(report, texts),
                 () -> ResultFiles.ofPage(report, texts.request(), rendering));
     }
-
 
     static ScenarioTexts texts(Loaded loaded, String request) {
         Map<String, String> variants = new TreeMap<>();

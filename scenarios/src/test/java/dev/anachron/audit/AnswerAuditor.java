@@ -1,25 +1,16 @@
 package dev.anachron.audit;
 
-import java.util.stream.Collectors;
 import dev.anachron.base.Command;
+import dev.anachron.base.Value;
 import dev.anachron.explain.Conclusion;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.check.measure.EmptyReads;
-import dev.anachron.spi.Fact;
-import dev.anachron.check.lock.FencedWrites;
-import java.util.List;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-import dev.anachron.check.staleness.ReadStaleness;
-import dev.anachron.trace.TraceEvent.Sent;
-import java.util.Set;
-import dev.anachron.check.staleness.Staleness;
-import java.util.stream.Stream;
 import dev.anachron.trace.Trace;
-import dev.anachron.base.Value;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.stream.Stream;
 
 /** Checks the conclusions about one operation against the history. */
 record AnswerAuditor(Auditor auditor, Operation operation) {
@@ -32,9 +23,16 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
         } else if (claim instanceof Conclusion.WentBack back) {
             return atItsEnd && wentBack(back, back.before());
         } else if (claim instanceof Conclusion.Apart apart) {
-            return afterIt && isRival(apart.other()) && !operation.isRead() && !apart.other().isRead();
+            return afterIt
+                    && isRival(apart.other())
+                    && !operation.isRead()
+                    && !apart.other().isRead();
         } else if (claim instanceof Conclusion.DoneAgain again) {
-            return again.count() > 1 && again.count() <= new RequestAuditor(auditor.trace, operation).versions(again.atNanos()).size();
+            return again.count() > 1
+                    && again.count()
+                            <= new RequestAuditor(auditor.trace, operation)
+                                    .versions(again.atNanos())
+                                    .size();
         } else if (claim instanceof Conclusion.TookEffectLate late) {
             return isLate(late);
         } else if (claim instanceof Conclusion.Diverged diverged) {
@@ -42,14 +40,16 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
         } else if (claim instanceof Conclusion.Altered) {
             return atItsEnd && isAltered(auditor.trace);
         } else if (claim instanceof Conclusion.Unwritten) {
-            return afterIt && operation.isRead()
-                    && changes().allMatch(one -> one.command() instanceof Command.Write write && !write.value().equals(operation.value()));
+            return afterIt
+                    && operation.isRead()
+                    && changes()
+                            .allMatch(one -> one.command() instanceof Command.Write write
+                                    && !write.value().equals(operation.value()));
         } else if (claim instanceof Conclusion.Unexplained) {
-            return afterIt ;
-        
+            return afterIt;
+
         } else if (claim instanceof Conclusion.Returned returned) {
             return atItsEnd && hasReturned(returned.removal(), returned.item());
-        
         }
         throw new AssertionError("no check for " + claim.getClass());
     }
@@ -63,26 +63,37 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
     }
 
     private Stream<Operation> changes() {
-        return operations().filter(one -> !one.command().readsOnly() && one.command().key().equals(key()));
+        return operations()
+                .filter(one -> !one.command().readsOnly() && one.command().key().equals(key()));
     }
 
     /** Whether it is another successful operation on the same object. */
     private boolean isRival(Operation other) {
-        return auditor.isInHistory(other) && other.ok() && !other.equals(operation) && other.command().key().equals(key());
+        return auditor.isInHistory(other)
+                && other.ok()
+                && !other.equals(operation)
+                && other.command().key().equals(key());
     }
 
     private boolean differsFrom(Operation before) {
-        return isRival(before) && before.isRead() && before.returnedNanos() <= operation.invokedNanos();
+        return isRival(before)
+                && before.isRead()
+                && before.returnedNanos() <= operation.invokedNanos();
     }
-
 
     private boolean isStale(Conclusion.Stale stale) {
         Operation change = stale.change().operation();
         return stale.sinceNanos() <= operation.invokedNanos()
                 && new Holdings(auditor.trace).exists(stale.change(), auditor)
                 && (stale.acknowledged()
-                        ? change != null && change.ok() && change.returnedNanos() == stale.sinceNanos() && !shows(operation, change)
-                        : change == null && auditor.trace.of(Noted.class).anyMatch(noted -> noted.atNanos() == stale.sinceNanos()));
+                        ? change != null
+                                && change.ok()
+                                && change.returnedNanos() == stale.sinceNanos()
+                                && !shows(operation, change)
+                        : change == null
+                                && auditor.trace
+                                        .of(Noted.class)
+                                        .anyMatch(noted -> noted.atNanos() == stale.sinceNanos()));
     }
 
     /** Whether a read returned the very effect of a change. */
@@ -97,9 +108,15 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
 
     private boolean wentBack(Conclusion.WentBack back, Operation before) {
         Value item = back.item();
-        return differsFrom(before) && !before.value().equals(operation.value())
-                && (item == null || (Value.items(before.value()).contains(item) && !Value.items(operation.value()).contains(item)))
-                && (back.older() ? !isWrittenBefore(before, operation) : !isWrittenBefore(operation, before) || !operation.version().precedes(before.version()));
+        return differsFrom(before)
+                && !before.value().equals(operation.value())
+                && (item == null
+                        || (Value.items(before.value()).contains(item)
+                                && !Value.items(operation.value()).contains(item)))
+                && (back.older()
+                        ? !isWrittenBefore(before, operation)
+                        : !isWrittenBefore(operation, before)
+                                || !operation.version().precedes(before.version()));
     }
 
     /** Whether the write that one read returned had ended before that of another one began. */
@@ -108,38 +125,59 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
     }
 
     private Stream<Operation> writer(Operation read) {
-        return changes().filter(one -> one.ok() && one.command() instanceof Command.Write && shows(read, one));
+        return changes()
+                .filter(one ->
+                        one.ok() && one.command() instanceof Command.Write && shows(read, one));
     }
 
     private boolean isLate(Conclusion.TookEffectLate late) {
         Value value = operation.command().appliedTo(Value.NIL);
-        return operation.outcome() == Outcome.INFO && isRival(late.missed()) && isRival(late.found())
-                && late.missed().isRead() && late.atNanos() == late.found().returnedNanos()
-                && operation.returnedNanos() < late.missed().invokedNanos() && late.missed().precedes(late.found())
-                && !late.missed().value().equals(value) && late.found().value().equals(value);
+        return operation.outcome() == Outcome.INFO
+                && isRival(late.missed())
+                && isRival(late.found())
+                && late.missed().isRead()
+                && late.atNanos() == late.found().returnedNanos()
+                && operation.returnedNanos() < late.missed().invokedNanos()
+                && late.missed().precedes(late.found())
+                && !late.missed().value().equals(value)
+                && late.found().value().equals(value);
     }
 
     private boolean isDiverged(Conclusion.Diverged diverged, Operation other) {
-        long changedNanos = Math.min(operation.invokedNanos(), other.invokedNanos()) - diverged.quietNanos();
-        return isRival(other) && other.isRead() && operation.isRead() && !other.value().equals(operation.value())
+        long changedNanos =
+                Math.min(operation.invokedNanos(), other.invokedNanos()) - diverged.quietNanos();
+        return isRival(other)
+                && other.isRead()
+                && operation.isRead()
+                && !other.value().equals(operation.value())
                 && diverged.atNanos() == Math.max(operation.returnedNanos(), other.returnedNanos())
-                && changedNanos == changes().filter(one -> one.outcome() != Outcome.FAIL).mapToLong(Operation::returnedNanos).max().orElse(0);
+                && changedNanos
+                        == changes()
+                                .filter(one -> one.outcome() != Outcome.FAIL)
+                                .mapToLong(Operation::returnedNanos)
+                                .max()
+                                .orElse(0);
     }
 
     private boolean isAltered(Trace trace) {
         return trace.of(Delivered.class)
-                .filter(got -> got.to().equals(operation.client()) && got.atNanos() <= operation.returnedNanos() && got.atNanos() >= operation.invokedNanos())
-                .anyMatch(got -> trace.of(Sent.class).anyMatch(sent -> sent.id() == got.id() && !sent.message().equals(got.message())));
+                .filter(got -> got.to().equals(operation.client())
+                        && got.atNanos() <= operation.returnedNanos()
+                        && got.atNanos() >= operation.invokedNanos())
+                .anyMatch(got -> trace.of(Sent.class)
+                        .anyMatch(sent ->
+                                sent.id() == got.id() && !sent.message().equals(got.message())));
     }
-
 
     private boolean hasReturned(Operation removal, Value item) {
-        return isRival(removal) && removal.precedes(operation)
+        return isRival(removal)
+                && removal.precedes(operation)
                 && removal.command().equals(new Command.Remove(key(), item))
                 && Value.items(operation.value()).contains(item)
-                && changes().noneMatch(one -> one.command().equals(new Command.Insert(key(), item)) && one.mayChange()
-                        && removal.precedes(one) && !operation.precedes(one));
+                && changes()
+                        .noneMatch(one -> one.command().equals(new Command.Insert(key(), item))
+                                && one.mayChange()
+                                && removal.precedes(one)
+                                && !operation.precedes(one));
     }
-
-
 }

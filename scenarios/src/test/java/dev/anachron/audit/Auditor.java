@@ -1,37 +1,27 @@
 package dev.anachron.audit;
 
-import dev.anachron.report.Judged.Finding;
-import dev.anachron.check.txn.IsolationChecker;
-import dev.anachron.check.measure.Waits;
-
-import java.util.stream.Stream;
-
-import dev.anachron.explain.CoordinationClaim;
-import dev.anachron.explain.GeneralsClaim;
-import dev.anachron.explain.NodeClaim;
-
-import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.explain.OutageClaim;
-import dev.anachron.explain.TransactionClaim;
-
-import dev.anachron.base.DescriptionSearch;
-import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.explain.Copy;
+import dev.anachron.explain.GeneralsClaim;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.Step;
+import dev.anachron.explain.TransactionClaim;
 import dev.anachron.history.Operation;
+import dev.anachron.report.Judged.Finding;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.TraceEvent.Sent;
-
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares each claim of a story with the trace and the history, and knows nothing of how stories are found. */
@@ -59,7 +49,9 @@ final class Auditor {
             return new Auditor(Waits.worstPart(finding.checker(), run));
         }
         // The verdict on a number does not say from which shard its example is.
-        boolean anyShard = run.parts().size() > 1 && finding.verdict().evidence().stream().allMatch(one -> one.operation() < 0 && one.parties().isEmpty());
+        boolean anyShard = run.parts().size() > 1
+                && finding.verdict().evidence().stream()
+                        .allMatch(one -> one.operation() < 0 && one.parties().isEmpty());
         return run.parts().stream()
                 .map(Auditor::new)
                 .filter(part -> anyShard && part.isTrue(claim))
@@ -69,7 +61,8 @@ final class Auditor {
 
     /** Whether it was so. Other runs decide about a {@link Conclusion.Cause}: see {@link CauseAuditor}. */
     boolean isTrue(Claim claim) {
-        if (claim.atNanos() < 0 || claim.atNanos() > trace.endNanos()
+        if (claim.atNanos() < 0
+                || claim.atNanos() > trace.endNanos()
                 || (claim instanceof Claim.OfOperation one && !isInHistory(one.operation()))) {
             return false;
         } else if (CountAuditor.KINDS.contains(claim.getClass())) {
@@ -97,7 +90,10 @@ final class Auditor {
     }
 
     boolean isInTrace(@Nullable TraceEvent event) {
-        return event == null || Ledger.events(trace).anyMatch(one -> one.atNanos() == event.atNanos() && Ledger.has(one, event));
+        return event == null
+                || Ledger.events(trace)
+                        .anyMatch(
+                                one -> one.atNanos() == event.atNanos() && Ledger.has(one, event));
     }
 
     /** Whether an event is in the trace, at the moment of a claim. */
@@ -107,7 +103,10 @@ final class Auditor {
 
     /** The events of one kind before another event. */
     <E extends TraceEvent> Stream<E> before(TraceEvent end, Class<E> kind) {
-        return trace.events().stream().takeWhile(one -> !one.equals(end)).filter(kind::isInstance).map(kind::cast);
+        return trace.events().stream()
+                .takeWhile(one -> !one.equals(end))
+                .filter(kind::isInstance)
+                .map(kind::cast);
     }
 
     boolean isInHistory(Operation operation) {
@@ -126,8 +125,4 @@ final class Auditor {
                                         ? accepted.proposal()
                                         : fact instanceof Fact.Apply apply ? apply.entry() : null));
     }
-
-
-
-
 }

@@ -1,36 +1,26 @@
 package dev.anachron.audit;
 
-import java.util.stream.Stream;
-
-import dev.anachron.spi.FinalState;
-
-import dev.anachron.base.Command;
-import dev.anachron.base.Value;
 import dev.anachron.check.invariant.Durability;
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.FinalState;
 import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares the conclusions of stories with the history and the trace. */
 final class ConclusionAuditor {
     private final Auditor auditor;
     private final Trace trace;
-    
 
     ConclusionAuditor(Auditor auditor) {
         this.auditor = auditor;
         this.trace = auditor.trace;
-        
     }
 
     boolean isTrue(Conclusion claim) {
@@ -43,7 +33,8 @@ final class ConclusionAuditor {
         } else if (claim instanceof Conclusion.Lost lost) {
             return isLost(lost);
         } else if (claim instanceof Conclusion.Broken broken) {
-            return !broken.facts().isEmpty() && broken.facts().stream().allMatch(auditor::isInTrace)
+            return !broken.facts().isEmpty()
+                    && broken.facts().stream().allMatch(auditor::isInTrace)
                     && broken.facts().get(broken.facts().size() - 1).atNanos() <= broken.atNanos()
                     && contradict(broken.facts());
         }
@@ -55,25 +46,31 @@ final class ConclusionAuditor {
         Noted last = facts.get(facts.size() - 1);
         Stream<Noted> earlier = facts.stream().limit(facts.size() - 1L);
         if (last.fact() instanceof Fact.Role role) {
-            return role.leads() && earlier.anyMatch(one -> !one.node().equals(last.node())
-                    && one.fact() instanceof Fact.Role other && other.leads() && other.epoch() == role.epoch());
+            return role.leads()
+                    && earlier.anyMatch(one -> !one.node().equals(last.node())
+                            && one.fact() instanceof Fact.Role other
+                            && other.leads()
+                            && other.epoch() == role.epoch());
         } else if (last.fact() instanceof Fact.Chosen chosen) {
-            return facts.size() == 1 || earlier.anyMatch(one -> one.fact() instanceof Fact.Chosen other
-                    && other.proposal().position() == chosen.proposal().position() && !other.value().equals(chosen.value()));
+            return facts.size() == 1
+                    || earlier.anyMatch(one -> one.fact() instanceof Fact.Chosen other
+                            && other.proposal().position() == chosen.proposal().position()
+                            && !other.value().equals(chosen.value()));
         } else if (last.fact() instanceof Fact.Lease lease) {
             return earlier.anyMatch(one -> one.fact() instanceof Fact.Lease other
-                    && other.lock().equals(lease.lock()) && !other.client().equals(lease.client()));
+                    && other.lock().equals(lease.lock())
+                    && !other.client().equals(lease.client()));
         } else if (last.fact() instanceof Fact.Informed informed) {
             return earlier.anyMatch(one -> one.node().equals(last.node())
-                    && one.fact() instanceof Fact.Informed other && other.at().compareTo(informed.at()) > 0);
+                    && one.fact() instanceof Fact.Informed other
+                    && other.at().compareTo(informed.at()) > 0);
         } else if (last.fact() instanceof Fact.Append append) {
-            return facts.size() == 1 || earlier.anyMatch(one -> one.fact() instanceof Fact.Append other
-                    && other.entry().position() == append.entry().position());
+            return facts.size() == 1
+                    || earlier.anyMatch(one -> one.fact() instanceof Fact.Append other
+                            && other.entry().position() == append.entry().position());
         }
         return true;
     }
-
-
 
     private boolean isLost(Conclusion.Lost lost) {
         Change change = lost.change();
@@ -84,9 +81,12 @@ final class ConclusionAuditor {
         Holdings copies = new Holdings(trace);
         Ledger end = Ledger.atTheEnd(trace);
         FinalState state = trace.aftermath().finalState();
-        return told.ok() && copies.exists(change, auditor)
+        return told.ok()
+                && copies.exists(change, auditor)
                 && told.returnedNanos() <= lost.atNanos()
-                && (lost.remaining() == null || (state != null && state.values(told.command().key()).contains(lost.remaining())))
+                && (lost.remaining() == null
+                        || (state != null
+                                && state.values(told.command().key()).contains(lost.remaining())))
                 && Durability.lost(auditor.run).contains(told)
                 && (lost.remaining() != null
                         || (lost.left().isEmpty()

@@ -1,49 +1,49 @@
 package dev.anachron.audit;
 
-import dev.anachron.explain.ConsensusClaim.PassedOver;
-
-import dev.anachron.explain.ConsensusClaim.Misplaced;
-
-import dev.anachron.trace.BrokenRule;
-import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.Described;
-import dev.anachron.spi.Fact;
-import java.util.List;
 import dev.anachron.base.NodeId;
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.ConsensusClaim.BrokePromise;
+import dev.anachron.explain.ConsensusClaim.Committed;
+import dev.anachron.explain.ConsensusClaim.Decision;
+import dev.anachron.explain.ConsensusClaim.Disagreed;
+import dev.anachron.explain.ConsensusClaim.Elected;
+import dev.anachron.explain.ConsensusClaim.Forgot;
+import dev.anachron.explain.ConsensusClaim.Kept;
+import dev.anachron.explain.ConsensusClaim.Members;
+import dev.anachron.explain.ConsensusClaim.Miscounted;
+import dev.anachron.explain.ConsensusClaim.Misplaced;
+import dev.anachron.explain.ConsensusClaim.OutOfOrder;
+import dev.anachron.explain.ConsensusClaim.PassedOver;
+import dev.anachron.explain.ConsensusClaim.Proposed;
+import dev.anachron.explain.ConsensusClaim.Quorum;
+import dev.anachron.explain.ConsensusClaim.Removed;
+import dev.anachron.explain.ConsensusClaim.Reported;
+import dev.anachron.explain.ConsensusClaim.Restored;
+import dev.anachron.explain.ConsensusClaim.RuleBroken;
+import dev.anachron.explain.ConsensusClaim.SameBallot;
+import dev.anachron.explain.ConsensusClaim.Unready;
+import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
+import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.BrokenRule;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-import java.util.stream.Stream;
-import dev.anachron.trace.TraceEvent;
-import java.util.TreeMap;
 
-import dev.anachron.explain.ConsensusClaim.Elected;
-import dev.anachron.explain.ConsensusClaim.VotedTwice;
-import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
-import dev.anachron.explain.ConsensusClaim.Miscounted;
-import dev.anachron.explain.ConsensusClaim.Committed;
-import dev.anachron.explain.ConsensusClaim.Members;
-import dev.anachron.explain.ConsensusClaim.Forgot;
-import dev.anachron.explain.ConsensusClaim.Removed;
-import dev.anachron.explain.ConsensusClaim.Kept;
-import dev.anachron.explain.ConsensusClaim.OutOfOrder;
-import dev.anachron.explain.ConsensusClaim.Unready;
-import dev.anachron.explain.ConsensusClaim.Restored;
-import dev.anachron.explain.ConsensusClaim.Quorum;
-import dev.anachron.explain.ConsensusClaim.Proposed;
-import dev.anachron.explain.ConsensusClaim.Reported;
-import dev.anachron.explain.ConsensusClaim.BrokePromise;
-import dev.anachron.explain.ConsensusClaim.SameBallot;
-import dev.anachron.explain.ConsensusClaim.Disagreed;
-import dev.anachron.explain.ConsensusClaim.RuleBroken;
-import dev.anachron.explain.ConsensusClaim.Decision;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Compares each {@link ConsensusClaim} with the trace. */
 record ConsensusAuditor(Auditor auditor) {
     boolean isTrue(ConsensusClaim claim) {
-        if (claim instanceof Decision decision && (!auditor.isInTrace(decision.noted())
-                || (!(claim instanceof Miscounted || claim instanceof Proposed) && claim.atNanos() != decision.noted().atNanos()))) {
+        if (claim instanceof Decision decision
+                && (!auditor.isInTrace(decision.noted())
+                        || (!(claim instanceof Miscounted || claim instanceof Proposed)
+                                && claim.atNanos() != decision.noted().atNanos()))) {
             return false;
         }
         VoteAuditor votes = new VoteAuditor(this);
@@ -90,7 +90,9 @@ record ConsensusAuditor(Auditor auditor) {
             return logs.isTrue(one);
         } else if (claim instanceof RuleBroken one) {
             BrokenRule broken = auditor.trace.aftermath().steps().broken().get(one.rule());
-            return broken != null && broken.atNanos() == one.atNanos() && (one.step().isEmpty() || one.step().equals(broken.step()));
+            return broken != null
+                    && broken.atNanos() == one.atNanos()
+                    && (one.step().isEmpty() || one.step().equals(broken.step()));
         }
         throw new AssertionError("no check for " + claim.getClass());
     }
@@ -101,7 +103,10 @@ record ConsensusAuditor(Auditor auditor) {
 
     /** The events of a kind before another one. */
     <E extends TraceEvent> Stream<E> before(TraceEvent last, Class<E> kind) {
-        return auditor.trace.events().stream().takeWhile(event -> !event.equals(last)).filter(kind::isInstance).map(kind::cast);
+        return auditor.trace.events().stream()
+                .takeWhile(event -> !event.equals(last))
+                .filter(kind::isInstance)
+                .map(kind::cast);
     }
 
     Ledger.Book book(Noted before, NodeId node) {
@@ -130,11 +135,17 @@ record ConsensusAuditor(Auditor auditor) {
     }
 
     boolean crashed(NodeId node, long sinceNanos, long beforeNanos) {
-        return all(ProcessChanged.class).anyMatch(one -> one.node().equals(node) && one.change() == ProcessChanged.Change.CRASHED && one.atNanos() >= sinceNanos && one.atNanos() < beforeNanos);
+        return all(ProcessChanged.class)
+                .anyMatch(one -> one.node().equals(node)
+                        && one.change() == ProcessChanged.Change.CRASHED
+                        && one.atNanos() >= sinceNanos
+                        && one.atNanos() < beforeNanos);
     }
 
     /** Stories search the parts of a description; this searches its text. */
     static boolean says(Described whole, String part) {
-        return Pattern.compile("(?<!\\w)" + Pattern.quote(part) + "(?!\\w)").matcher(whole.text()).find();
+        return Pattern.compile("(?<!\\w)" + Pattern.quote(part) + "(?!\\w)")
+                .matcher(whole.text())
+                .find();
     }
 }

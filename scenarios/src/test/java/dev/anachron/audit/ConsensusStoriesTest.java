@@ -1,28 +1,28 @@
 package dev.anachron.audit;
 
-import dev.anachron.explain.ConsensusClaim;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.anachron.check.Verdict.Evidence;
-import java.nio.file.Files;
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.report.Judged;
-import dev.anachron.run.Judgement;
-import dev.anachron.library.Library;
-import java.util.List;
-import dev.anachron.explain.Narrator;
-import dev.anachron.load.Overrides;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.anachron.scenario.Scenario;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.run.Simulated;
-import dev.anachron.engine.Simulation;
-import dev.anachron.picture.view.story.StoryDiagram;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.Narrator;
+import dev.anachron.library.Library;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.picture.view.story.StoryDiagram;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Simulated;
+import dev.anachron.scenario.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stories of logs, votes and ballots name the decision that went wrong, and a diagram shows it. */
 @Tag("slow")
@@ -63,7 +63,8 @@ class ConsensusStoriesTest {
             when-chosen        | reuse-ballot              | durability          | which it had already used before its restart
             five-acceptors     | mix-ballots               | agreement           | no majority had accepted in one ballot
             """)
-    void aScenarioOfTheCatalogue(String name, String variant, String promise, String said) throws Exception {
+    void aScenarioOfTheCatalogue(String name, String variant, String promise, String said)
+            throws Exception {
         check(load(new Library().find(name)), variant, promise, said);
     }
 
@@ -73,13 +74,21 @@ class ConsensusStoriesTest {
 
     /** The cause and then the sentences must have these words in this order. */
     private static void check(Scenario scenario, String name, String promise, String said) {
-        Scenario.Variant variant = scenario.variants().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
-        Judged judged = Judgement.within(BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
+        Scenario.Variant variant = scenario.variants().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        Judged judged = Judgement.within(
+                BUDGET, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())));
         List<Claim> story = judged.claims(new Judged.Finding(promise, "", judged.verdict(promise)));
         Narrator narrator = new Narrator(judged.dossier());
 
-        assertThat(narrator.cause(story).orElse("") + narrator.sentences(story).stream().map(Evidence::text).toList()).containsSubsequence(said.split(" & "));
-        assertThat(story).filteredOn(ConsensusClaim.class::isInstance).allMatch(new Auditor(judged.dossier())::isTrue);
+        assertThat(narrator.cause(story).orElse("")
+                        + narrator.sentences(story).stream().map(Evidence::text).toList())
+                .containsSubsequence(said.split(" & "));
+        assertThat(story)
+                .filteredOn(ConsensusClaim.class::isInstance)
+                .allMatch(new Auditor(judged.dossier())::isTrue);
         StoryDiagram diagram = StoryDiagram.of(judged, story).orElseThrow();
         assertThat(diagram.wide().omitted()).isEmpty();
         assertThat(diagram.narrow().omitted()).isEmpty();

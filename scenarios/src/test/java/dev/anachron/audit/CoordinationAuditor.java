@@ -1,69 +1,98 @@
 package dev.anachron.audit;
 
-import java.util.Comparator;
-
-import java.util.Collection;
-import java.util.stream.Collectors;
 import dev.anachron.base.Command;
-import dev.anachron.explain.CoordinationClaim;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.spi.Fact;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.history.Operation;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.spi.Request;
-import dev.anachron.spi.Response;
-import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.spi.SessionMessage;
-import java.util.Set;
-import dev.anachron.spi.Store;
-import java.util.stream.Stream;
-import dev.anachron.trace.TraceEvent;
 import dev.anachron.base.Value;
 import dev.anachron.base.ZnodeRequest;
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.Response;
+import dev.anachron.spi.SessionMessage;
+import dev.anachron.spi.Store;
 import dev.anachron.spi.Znodes;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Checks the claims about locks, sessions and watches. */
 record CoordinationAuditor(Auditor auditor) {
     boolean isTrue(CoordinationClaim claim) {
         if (claim instanceof CoordinationClaim.WrongRelease wrong) {
-            return auditor.happened(wrong.ended(), claim) && new LockAuditor(auditor).foreignRelease(wrong.ended())
-                    .filter(request -> request.client().equals(wrong.client()) && ((Command.Release) request.command()).token() == wrong.token())
-                    .isPresent();
+            return auditor.happened(wrong.ended(), claim)
+                    && new LockAuditor(auditor)
+                            .foreignRelease(wrong.ended())
+                            .filter(request -> request.client().equals(wrong.client())
+                                    && ((Command.Release) request.command()).token()
+                                            == wrong.token())
+                            .isPresent();
         } else if (claim instanceof CoordinationClaim.Forgotten forgotten) {
             return wasForgotten(forgotten);
         } else if (claim instanceof CoordinationClaim.EndedEarly early) {
             return wasEarly(early, (Fact.SessionEnds) early.end().fact());
         } else if (claim instanceof CoordinationClaim.Unlisted unlisted) {
-            List<Fact> then = facts().filter(one -> one.atNanos() == claim.atNanos() && one.node().equals(unlisted.client())).map(Noted::fact).toList();
-            return IntStream.range(1, then.size()).anyMatch(i -> then.get(i - 1) instanceof Fact.Informed news && news.isNews() && then.get(i) instanceof Fact.Lease);
+            List<Fact> then = facts().filter(one -> one.atNanos() == claim.atNanos()
+                            && one.node().equals(unlisted.client()))
+                    .map(Noted::fact)
+                    .toList();
+            return IntStream.range(1, then.size())
+                    .anyMatch(i -> then.get(i - 1) instanceof Fact.Informed news
+                            && news.isNews()
+                            && then.get(i) instanceof Fact.Lease);
         } else if (claim instanceof CoordinationClaim.Connected connected) {
-            return auditor.trace.of(Delivered.class).anyMatch(one -> one.atNanos() == claim.atNanos() && one.from().equals(connected.client())
-                    && one.to().equals(connected.server()) && one.message() instanceof SessionMessage.Connect connect && connect.seen().position() == connected.seen());
+            return auditor.trace
+                    .of(Delivered.class)
+                    .anyMatch(one -> one.atNanos() == claim.atNanos()
+                            && one.from().equals(connected.client())
+                            && one.to().equals(connected.server())
+                            && one.message() instanceof SessionMessage.Connect connect
+                            && connect.seen().position() == connected.seen());
         } else if (claim instanceof CoordinationClaim.SecondNode second) {
-            return nodes(second.client(), second.parent(), claim.atNanos() - 1) == 1 && nodes(second.client(), second.parent(), claim.atNanos()) > 1;
+            return nodes(second.client(), second.parent(), claim.atNanos() - 1) == 1
+                    && nodes(second.client(), second.parent(), claim.atNanos()) > 1;
         } else if (claim instanceof CoordinationClaim.NotDeleted left) {
             Operation done = left.operation();
-            return done.ok() && done.returnedNanos() == claim.atNanos() && left.untilNanos() > claim.atNanos()
+            return done.ok()
+                    && done.returnedNanos() == claim.atNanos()
+                    && left.untilNanos() > claim.atNanos()
                     && done.command() instanceof Command.Release release
                     && nodes(done.client(), release.key(), left.untilNanos()) > 0
-                    && facts().noneMatch(one -> one.atNanos() <= left.untilNanos() && LockAuditor.ends(one, release.token()));
+                    && facts().noneMatch(one -> one.atNanos() <= left.untilNanos()
+                            && LockAuditor.ends(one, release.token()));
         } else if (claim instanceof CoordinationClaim.SilentOwner silent) {
-            return queue(silent.parent(), claim.atNanos() - 1).limit(1).anyMatch(name -> name.startsWith(silent.client() + "-"))
-                    && facts().anyMatch(one -> one.atNanos() == claim.atNanos() && one.fact() instanceof Fact.SessionEnds end
-                            && Znodes.client(end.session()).equals(silent.client()) && end.timeoutNanos() == silent.timeoutNanos());
+            return queue(silent.parent(), claim.atNanos() - 1)
+                            .limit(1)
+                            .anyMatch(name -> name.startsWith(silent.client() + "-"))
+                    && facts().anyMatch(one -> one.atNanos() == claim.atNanos()
+                            && one.fact() instanceof Fact.SessionEnds end
+                            && Znodes.client(end.session()).equals(silent.client())
+                            && end.timeoutNanos() == silent.timeoutNanos());
         } else if (claim instanceof CoordinationClaim.Fetched fetched) {
-            return auditor.happened(fetched.answer(), claim) && fetched.watch() == watches(fetched.answer());
+            return auditor.happened(fetched.answer(), claim)
+                    && fetched.watch() == watches(fetched.answer());
         } else if (claim instanceof CoordinationClaim.OldCopy old) {
             return wasOld(old, old.operation());
         } else if (claim instanceof CoordinationClaim.Herd herd) {
-            Collection<List<Noted>> byChange = facts().filter(one -> one.fact() instanceof Fact.Informed news && news.isNews()).collect(Collectors.groupingBy(Noted::fact)).values();
+            Collection<List<Noted>> byChange = facts().filter(
+                            one -> one.fact() instanceof Fact.Informed news && news.isNews())
+                    .collect(Collectors.groupingBy(Noted::fact))
+                    .values();
             return byChange.stream().mapToLong(List::size).sum() == herd.total()
-                    && byChange.stream().anyMatch(woken -> woken.size() == herd.most() && woken.get(0).atNanos() == claim.atNanos());
+                    && byChange.stream()
+                            .anyMatch(woken -> woken.size() == herd.most()
+                                    && woken.get(0).atNanos() == claim.atNanos());
         }
         throw new AssertionError("no check for " + claim.getClass());
     }
@@ -73,10 +102,18 @@ record CoordinationAuditor(Auditor auditor) {
     }
 
     private boolean wasForgotten(CoordinationClaim.Forgotten claim) {
-        List<TraceEvent> between = auditor.before(claim.again(), TraceEvent.class).dropWhile(one -> !one.equals(claim.given())).toList();
+        List<TraceEvent> between = auditor.before(claim.again(), TraceEvent.class)
+                .dropWhile(one -> !one.equals(claim.given()))
+                .toList();
         return auditor.happened(claim.again(), claim)
-                && between.stream().anyMatch(one -> one instanceof ProcessChanged start && start.change() == ProcessChanged.Change.RESTARTED && start.node().equals(claim.again().node()))
-                && between.stream().noneMatch(one -> one instanceof Noted noted && LockAuditor.ends(noted, ((Fact.Lease) claim.given().fact()).token()));
+                && between.stream()
+                        .anyMatch(one -> one instanceof ProcessChanged start
+                                && start.change() == ProcessChanged.Change.RESTARTED
+                                && start.node().equals(claim.again().node()))
+                && between.stream()
+                        .noneMatch(one -> one instanceof Noted noted
+                                && LockAuditor.ends(
+                                        noted, ((Fact.Lease) claim.given().fact()).token()));
     }
 
     private boolean wasEarly(CoordinationClaim.EndedEarly early, Fact.SessionEnds end) {
@@ -87,14 +124,26 @@ record CoordinationAuditor(Auditor auditor) {
                 && auditor.before(early.end(), TraceEvent.class)
                         .filter(one -> one.atNanos() == early.sinceNanos())
                         .anyMatch(one -> early.elected()
-                                ? one instanceof Noted noted && noted.node().equals(leader) && noted.fact() instanceof Fact.Role role && role.leads()
-                                : one instanceof Delivered sign && sign.to().equals(leader)
-                                        && (sign.from().equals(Znodes.client(end.session())) || sign.message().liveSessions().contains(end.session())
-                                                || (sign.message() instanceof Request request && request.command().argument().equals(end.session()))));
+                                ? one instanceof Noted noted
+                                        && noted.node().equals(leader)
+                                        && noted.fact() instanceof Fact.Role role
+                                        && role.leads()
+                                : one instanceof Delivered sign
+                                        && sign.to().equals(leader)
+                                        && (sign.from().equals(Znodes.client(end.session()))
+                                                || sign.message()
+                                                        .liveSessions()
+                                                        .contains(end.session())
+                                                || (sign.message() instanceof Request request
+                                                        && request.command()
+                                                                .argument()
+                                                                .equals(end.session()))));
     }
 
     private long nodes(NodeId client, String parent, long atNanos) {
-        return queue(parent, atNanos).filter(name -> name.startsWith(client + "-")).count();
+        return queue(parent, atNanos)
+                .filter(name -> name.startsWith(client + "-"))
+                .count();
     }
 
     /** The names below a node of the tree that the log had made by a moment. */
@@ -102,11 +151,16 @@ record CoordinationAuditor(Auditor auditor) {
         Store store = new Store();
         Set<Long> applied = new HashSet<>();
         facts().filter(one -> one.atNanos() <= atNanos).forEach(one -> {
-            if (one.fact() instanceof Fact.Apply apply && apply.effective() && apply.command() instanceof ZnodeRequest request && applied.add(apply.entry().position())) {
+            if (one.fact() instanceof Fact.Apply apply
+                    && apply.effective()
+                    && apply.command() instanceof ZnodeRequest request
+                    && applied.add(apply.entry().position())) {
                 store.apply(request, apply.entry());
             }
         });
-        return Value.items(store.znodes().look(new ZnodeRequest(ZnodeRequest.Verb.CHILDREN, parent, ""))).stream()
+        return Value.items(store.znodes()
+                        .look(new ZnodeRequest(ZnodeRequest.Verb.CHILDREN, parent, "")))
+                .stream()
                 .map(Value::text)
                 .sorted(Comparator.comparingLong(Znodes::number));
     }
@@ -114,20 +168,30 @@ record CoordinationAuditor(Auditor auditor) {
     /** Whether the request with the serial number of this answer asked for a watch. */
     private boolean watches(Noted answer) {
         Delivered heard = Ledger.before(auditor.trace, answer).of(answer.node()).heard;
-        return heard != null && heard.message() instanceof Response.Done done && auditor.before(answer, Sent.class)
-                .anyMatch(one -> one.from().equals(answer.node()) && one.message() instanceof Request request && request.serial() == done.serial()
-                        && request.command() instanceof ZnodeRequest asked && asked.watch());
+        return heard != null
+                && heard.message() instanceof Response.Done done
+                && auditor.before(answer, Sent.class)
+                        .anyMatch(one -> one.from().equals(answer.node())
+                                && one.message() instanceof Request request
+                                && request.serial() == done.serial()
+                                && request.command() instanceof ZnodeRequest asked
+                                && asked.watch());
     }
 
     private boolean wasOld(CoordinationClaim.OldCopy old, Operation read) {
         Noted last = auditor.trace.events().stream()
-                .takeWhile(one -> !(one instanceof TraceEvent.Invoked begun && begun.operation() == read.id()))
-                .filter(one -> one instanceof Noted noted && noted.node().equals(read.client()) && noted.fact() instanceof Fact.Informed)
+                .takeWhile(one -> !(one instanceof TraceEvent.Invoked begun
+                        && begun.operation() == read.id()))
+                .filter(one -> one instanceof Noted noted
+                        && noted.node().equals(read.client())
+                        && noted.fact() instanceof Fact.Informed)
                 .map(Noted.class::cast)
                 .reduce((one, later) -> later)
                 .orElseThrow();
         Value seen = ((Fact.Informed) last.fact()).seen();
-        return old.atNanos() == read.returnedNanos() && auditor.isInHistory(old.write()) && old.write().precedes(read)
+        return old.atNanos() == read.returnedNanos()
+                && auditor.isInHistory(old.write())
+                && old.write().precedes(read)
                 && read.version().precedes(old.write().version())
                 && switch (old.why()) {
                     case NOT_READ_YET -> seen == null;

@@ -1,31 +1,30 @@
 package dev.anachron.audit;
 
-import dev.anachron.report.Steps;
-
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.anachron.trace.FaultType;
-import java.nio.file.Files;
-import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Judged;
-import dev.anachron.run.Judgement;
-import java.util.List;
-import dev.anachron.explain.Narrator;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.anachron.cli.Ran;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.run.Simulated;
-import dev.anachron.engine.Simulation;
-import dev.anachron.run.blame.StoryCauses;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import dev.anachron.load.Source;
-import dev.anachron.load.Overrides;
+import dev.anachron.cli.Ran;
+import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Narrator;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Judged.Finding;
+import dev.anachron.report.Steps;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Simulated;
+import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.trace.FaultType;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stories of locks, sessions, watches, logical clocks, generals and users' protocols, and proofs of {@code check}. */
 @Tag("slow")
@@ -61,12 +60,14 @@ class CoordinationCasesTest {
         exception            | no-exceptions          | threw IllegalStateException
         ping-pong            | no-storms              | led to the message Ping at n2 again
         """)
-    void aStoryIsTrueAndNamesTheMechanism(String name, String subject, String cause) throws Exception {
+    void aStoryIsTrueAndNamesTheMechanism(String name, String subject, String cause)
+            throws Exception {
         Judged judged = judged(name);
         Finding finding = finding(subject, judged);
         List<Claim> story = judged.claims(finding);
 
-        assertThat(story).allMatch(claim -> Auditor.of(claim, finding, judged.dossier()).isTrue(claim));
+        assertThat(story)
+                .allMatch(claim -> Auditor.of(claim, finding, judged.dossier()).isTrue(claim));
         assertThat(new Narrator(judged.dossier()).outcome(story)).isPresent();
         assertThat(new Narrator(judged.dossier()).cause(story).orElse("")).contains(cause);
     }
@@ -75,7 +76,9 @@ class CoordinationCasesTest {
     void aHoldIsNoJam() throws Exception {
         Judged judged = judged("held-answer");
 
-        assertThat(judged.story(finding("linearizable", judged)).toString()).contains("the hold at 3.800 s").doesNotContain("jam");
+        assertThat(judged.story(finding("linearizable", judged)).toString())
+                .contains("the hold at 3.800 s")
+                .doesNotContain("jam");
         assertThat(Stream.of(FaultType.values()).map(FaultType::noun)).doesNotHaveDuplicates();
     }
 
@@ -92,7 +95,8 @@ class CoordinationCasesTest {
     void readYourWritesCitesTheWriteThatIsMissing() throws Exception {
         Judged judged = judged("order-reversed");
 
-        assertThat(judged.proof(finding("read-your-writes", judged)).get(0).text()).contains("milk");
+        assertThat(judged.proof(finding("read-your-writes", judged)).get(0).text())
+                .contains("milk");
     }
 
     @ParameterizedTest
@@ -109,12 +113,18 @@ class CoordinationCasesTest {
 
     private static Judged judged(String name) throws Exception {
         Source source = new Source(name, Files.readString(CASES.resolve(name + ".yaml")));
-        Scenario scenario = ScenarioLoader.load(source, Overrides.NONE, new Careless()).scenario();
+        Scenario scenario =
+                ScenarioLoader.load(source, Overrides.NONE, new Careless()).scenario();
         Scenario.Variant variant = scenario.variants().get(0);
-        return StoryCauses.of(Judgement.check(List.of(new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())))).get(0));
+        return StoryCauses.of(Judgement.check(List.of(
+                        new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()))))
+                .get(0));
     }
 
     private static Finding finding(String subject, Judged judged) {
-        return Stream.concat(judged.findings().stream(), judged.limits().stream()).filter(one -> one.checker().equals(subject)).findFirst().orElseThrow();
+        return Stream.concat(judged.findings().stream(), judged.limits().stream())
+                .filter(one -> one.checker().equals(subject))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -1,20 +1,19 @@
 package dev.anachron.audit;
 
-import java.util.Collections;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.base.DescriptionSearch;
-import dev.anachron.spi.Fact;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.check.invariant.Roles;
-import java.util.stream.Stream;
-import dev.anachron.trace.Trace;
-
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.Change;
 import dev.anachron.audit.Ledger.Book;
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Copy;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.Reason;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.Collections;
+import java.util.stream.Stream;
 
 /** Compares claims about the copies of a change with a {@link Ledger}. */
 final class CopyAuditor {
@@ -37,25 +36,36 @@ final class CopyAuditor {
         } else if (claim instanceof Copy.OfRequest one) {
             return new RequestAuditor(trace, one.operation()).isTrue(one);
         } else if (claim instanceof Copy.Made made) {
-            return exists(made.change()) && isAt(made.noted(), made) && place(made.noted()) == made.change().version().position();
+            return exists(made.change())
+                    && isAt(made.noted(), made)
+                    && place(made.noted()) == made.change().version().position();
         } else if (claim instanceof Copy.Holders holders) {
             return exists(holders.change()) && areHolders(holders, after(claim));
         } else if (claim instanceof Copy.Lacked lacked) {
-            return exists(lacked.change()) && acts(lacked.node(), claim)
-                    && around(claim).anyMatch(then -> !holdings.surelyHas(then.of(lacked.node()), lacked.change()));
+            return exists(lacked.change())
+                    && acts(lacked.node(), claim)
+                    && around(claim)
+                            .anyMatch(then ->
+                                    !holdings.surelyHas(then.of(lacked.node()), lacked.change()));
         } else if (claim instanceof Copy.Behind behind) {
-            return exists(behind.change()) && acts(behind.node(), claim) && around(claim).anyMatch(then -> isBehind(behind, then));
+            return exists(behind.change())
+                    && acts(behind.node(), claim)
+                    && around(claim).anyMatch(then -> isBehind(behind, then));
         } else if (claim instanceof Copy.ElectedWithout without) {
             return exists(without.change()) && isElected(without);
         } else if (claim instanceof Copy.Gone gone) {
             return exists(gone.change()) && losses.isGone(gone);
         } else if (claim instanceof Copy.Replaced replaced) {
-            return exists(replaced.change()) && isNoted(replaced.by()) && losses.isReplaced(replaced);
+            return exists(replaced.change())
+                    && isNoted(replaced.by())
+                    && losses.isReplaced(replaced);
         } else if (claim instanceof Copy.InPlace other) {
-            return exists(other.change()) && isAt(other.noted(), other)
+            return exists(other.change())
+                    && isAt(other.noted(), other)
                     && other.noted().fact() instanceof Fact.Apply apply
                     && apply.entry().position() == other.change().version().position()
-                    && (apply.command() == null || !apply.command().equals(other.change().command()));
+                    && (apply.command() == null
+                            || !apply.command().equals(other.change().command()));
         } else if (claim instanceof Copy.Older older) {
             return isNoted(older.older()) && losses.isReceived(older);
         } else if (claim instanceof Copy.Merged merged) {
@@ -65,12 +75,16 @@ final class CopyAuditor {
         } else if (claim instanceof Copy.LedOn led) {
             return ledOn(led);
         } else if (claim instanceof Copy.ClockError clock) {
-            return acts(clock.node(), claim) && clock.errorNanos() == holdings.clockErrorNanos(clock.node(), clock.atNanos());
+            return acts(clock.node(), claim)
+                    && clock.errorNanos()
+                            == holdings.clockErrorNanos(clock.node(), clock.atNanos());
         } else if (claim instanceof Copy.Decided decided) {
             Reason reason = decided.reason();
-            return trace.reasons().contains(reason) && reason.atNanos() == decided.atNanos()
-                    && trace.of(Delivered.class).anyMatch(got -> got.number() == reason.cause() && got.from().equals(reason.party()));
-        
+            return trace.reasons().contains(reason)
+                    && reason.atNanos() == decided.atNanos()
+                    && trace.of(Delivered.class)
+                            .anyMatch(got -> got.number() == reason.cause()
+                                    && got.from().equals(reason.party()));
         }
         throw new AssertionError("no check for " + claim.getClass());
     }
@@ -89,9 +103,12 @@ final class CopyAuditor {
 
     /** A claim about the state of a node is made when that node answers or notes something. */
     private boolean acts(NodeId node, Copy claim) {
-        return trace.events().stream().anyMatch(event -> event.atNanos() == claim.atNanos() && event.place().equals(node.name()))
+        return trace.events().stream()
+                        .anyMatch(event -> event.atNanos() == claim.atNanos()
+                                && event.place().equals(node.name()))
                 || auditor.run.history().operations().stream()
-                        .anyMatch(one -> node.equals(one.servedBy()) && one.returnedNanos() == claim.atNanos());
+                        .anyMatch(one -> node.equals(one.servedBy())
+                                && one.returnedNanos() == claim.atNanos());
     }
 
     private static long place(Noted noted) {
@@ -116,12 +133,15 @@ final class CopyAuditor {
     /** A summary says that only these had it. */
     private boolean areHolders(Copy.Holders holders, Ledger then) {
         return auditor.run.history().operations().stream()
-                        .anyMatch(one -> one.invokedNanos() == holders.atNanos() || one.returnedNanos() == holders.atNanos())
-                && holders.with().stream().allMatch(node -> holdings.mayHave(then.of(node), holders.change()))
+                        .anyMatch(one -> one.invokedNanos() == holders.atNanos()
+                                || one.returnedNanos() == holders.atNanos())
+                && holders.with().stream()
+                        .allMatch(node -> holdings.mayHave(then.of(node), holders.change()))
                 && Collections.disjoint(holders.with(), holders.without())
                 && auditor.run.shard().nodes().containsAll(holders.without())
                 && then.nodes().stream()
-                        .filter(node -> !holders.with().contains(node) && !trace.aftermath().liars().contains(node))
+                        .filter(node -> !holders.with().contains(node)
+                                && !trace.aftermath().liars().contains(node))
                         .noneMatch(node -> holdings.surelyHas(then.of(node), holders.change()));
     }
 
@@ -129,12 +149,16 @@ final class CopyAuditor {
         Book book = then.of(behind.node());
         return book.applied.equals(behind.applied())
                 && book.applied.position() < behind.change().version().position()
-                && (behind.logged() ? book.has(behind.change().version()) : !holdings.surelyHas(book, behind.change()));
+                && (behind.logged()
+                        ? book.has(behind.change().version())
+                        : !holdings.surelyHas(book, behind.change()));
     }
 
     private boolean isElected(Copy.ElectedWithout without) {
         return trace.of(Noted.class)
-                .filter(noted -> noted.atNanos() == without.atNanos() && noted.node().equals(without.node()) && Roles.leads(noted.fact()))
+                .filter(noted -> noted.atNanos() == without.atNanos()
+                        && noted.node().equals(without.node())
+                        && Roles.leads(noted.fact()))
                 .map(election -> Ledger.before(trace, election).of(without.node()))
                 .anyMatch(book -> !holdings.surelyHas(book, without.change())
                         && (book.log.isEmpty() || book.end().equals(without.last())));
@@ -145,10 +169,17 @@ final class CopyAuditor {
         Delivered message = led.message();
         return Stream.of(led.own(), led.later(), message).allMatch(auditor::isInTrace)
                 && acts(led.own().node(), led)
-                && own != null && own.equals(led.own().fact()) && own.leads()
-                && led.later().fact() instanceof Fact.Role later && later.leads() && later.epoch() > own.epoch()
+                && own != null
+                && own.equals(led.own().fact())
+                && own.leads()
+                && led.later().fact() instanceof Fact.Role later
+                && later.leads()
+                && later.epoch() > own.epoch()
                 && message.to().equals(led.own().node())
-                && led.later().atNanos() <= message.atNanos() && message.atNanos() < led.atNanos()
-                && (message.from().equals(led.later().node()) || DescriptionSearch.saysNumber(message.message(), later.era(), later.epoch()));
+                && led.later().atNanos() <= message.atNanos()
+                && message.atNanos() < led.atNanos()
+                && (message.from().equals(led.later().node())
+                        || DescriptionSearch.saysNumber(
+                                message.message(), later.era(), later.epoch()));
     }
 }

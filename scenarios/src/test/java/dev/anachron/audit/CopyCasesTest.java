@@ -1,30 +1,30 @@
 package dev.anachron.audit;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.anachron.picture.model.Drawing;
-import dev.anachron.check.Verdict.Evidence;
-import java.nio.file.Files;
-import dev.anachron.report.Judged;
-import dev.anachron.run.Judgement;
-import java.util.List;
-import dev.anachron.explain.Narrator;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.load.Overrides;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.anachron.scenario.Scenario;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.run.Simulated;
-import dev.anachron.engine.Simulation;
-import dev.anachron.run.blame.StoryCauses;
-import dev.anachron.picture.view.story.StoryDiagram;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Narrator;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.view.story.StoryDiagram;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Simulated;
+import dev.anachron.run.blame.StoryCauses;
+import dev.anachron.scenario.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The stories of wrong reads, lost writes, duplicates and divergence are true, name the mechanism, and can be drawn. */
 @Tag("slow")
@@ -61,16 +61,23 @@ class CopyCasesTest {
         lagging-failover    | durability       | from n1 to n2 and n3 were lost                                 | when only n1 had it                   |
         slow-lease          | linearizable     | the clock of n1 was 770 ms behind                              | answered from its lease               |
         """)
-    void aStory(String name, String subject, String steps, String cause, @Nullable String drawn) throws Exception {
+    void aStory(String name, String subject, String steps, String cause, @Nullable String drawn)
+            throws Exception {
         Judged judged = judged(name);
-        Judged.Finding finding = judged.explained().stream().filter(one -> one.checker().equals(subject)).findFirst().orElseThrow();
+        Judged.Finding finding = judged.explained().stream()
+                .filter(one -> one.checker().equals(subject))
+                .findFirst()
+                .orElseThrow();
         List<Claim> story = judged.claims(finding);
         Narrator narrator = new Narrator(judged.dossier());
 
         assertThat(story)
                 .allMatch(claim -> Auditor.of(claim, finding, judged.dossier()).isTrue(claim))
                 .isSortedAccordingTo(Comparator.comparingLong(Claim::atNanos));
-        assertThat(narrator.sentences(story).stream().map(Evidence::text).collect(Collectors.joining("\n"))).contains(steps.split(" & "));
+        assertThat(narrator.sentences(story).stream()
+                        .map(Evidence::text)
+                        .collect(Collectors.joining("\n")))
+                .contains(steps.split(" & "));
         assertThat(narrator.outcome(story)).isPresent();
         assertThat(narrator.cause(story).orElseThrow()).contains(cause);
         if (drawn != null) {
@@ -86,6 +93,7 @@ class CopyCasesTest {
         Source source = new Source(name, Files.readString(CASES.resolve(name + ".yaml")));
         Scenario scenario = ScenarioLoader.load(source, Overrides.NONE).scenario();
         Scenario.Variant variant = scenario.variants().get(0);
-        return StoryCauses.of(Judgement.within(10_000, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()))));
+        return StoryCauses.of(Judgement.within(
+                10_000, new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()))));
     }
 }

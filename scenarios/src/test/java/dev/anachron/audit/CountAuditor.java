@@ -1,25 +1,31 @@
 package dev.anachron.audit;
 
-import dev.anachron.explain.Claim;
 import dev.anachron.base.Command;
-import dev.anachron.explain.Conclusion;
+import dev.anachron.base.Value;
 import dev.anachron.check.invariant.Durability;
-import dev.anachron.spi.Fact;
-import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.check.lock.FencedWrites;
-import java.util.List;
-import dev.anachron.trace.TraceEvent.Noted;
-import java.util.Objects;
-import dev.anachron.history.Operation;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
-import dev.anachron.base.Value;
 
 /** Checks the conclusions that count or compare operations of the history. */
 record CountAuditor(Auditor auditor) {
-    static final List<Class<?>> KINDS = List.of(Conclusion.SharedLock.class, Conclusion.Empty.class, Conclusion.Stormed.class,
-            Conclusion.Stalest.class, Conclusion.Furthest.class, Conclusion.LostDuring.class);
+    static final List<Class<?>> KINDS = List.of(
+            Conclusion.SharedLock.class,
+            Conclusion.Empty.class,
+            Conclusion.Stormed.class,
+            Conclusion.Stalest.class,
+            Conclusion.Furthest.class,
+            Conclusion.LostDuring.class);
 
     boolean isTrue(Claim claim) {
         if (claim instanceof Conclusion.SharedLock shared) {
@@ -28,17 +34,32 @@ record CountAuditor(Auditor auditor) {
             return wasEmpty(empty, empty.operation());
         } else if (claim instanceof Conclusion.Stormed stormed) {
             return stormed.storm().equals(auditor.trace.aftermath().storm())
-                    && stormed.served() == operations().filter(one -> one.ok() && one.invokedNanos() >= stormed.storm().fromNanos()).count();
+                    && stormed.served()
+                            == operations()
+                                    .filter(one -> one.ok()
+                                            && one.invokedNanos()
+                                                    >= stormed.storm().fromNanos())
+                                    .count();
         } else if (claim instanceof Conclusion.Stalest stalest) {
             return wasStalest(stalest, stalest.operation().invokedNanos() - stalest.staleNanos());
         } else if (claim instanceof Conclusion.Furthest furthest) {
-            return auditor.isInHistory(furthest.before()) && furthest.before().client().equals(furthest.operation().client())
+            return auditor.isInHistory(furthest.before())
+                    && furthest.before().client().equals(furthest.operation().client())
                     && furthest.before().returnedNanos() <= furthest.operation().invokedNanos();
         } else if (claim instanceof Conclusion.LostDuring most) {
             List<Operation> lost = Durability.lost(auditor.run);
-            return auditor.happened(most.strike(), claim) && most.total() == lost.size()
-                    && most.count() == lost.stream().filter(one -> one.returnedNanos() >= most.atNanos() && one.returnedNanos() <= most.endNanos()).count()
-                    && auditor.trace.of(FaultChanged.class).anyMatch(end -> !end.began() && end.fault() == most.strike().fault() && end.atNanos() == most.endNanos());
+            return auditor.happened(most.strike(), claim)
+                    && most.total() == lost.size()
+                    && most.count()
+                            == lost.stream()
+                                    .filter(one -> one.returnedNanos() >= most.atNanos()
+                                            && one.returnedNanos() <= most.endNanos())
+                                    .count()
+                    && auditor.trace
+                            .of(FaultChanged.class)
+                            .anyMatch(end -> !end.began()
+                                    && end.fault() == most.strike().fault()
+                                    && end.atNanos() == most.endNanos());
         }
         throw new AssertionError("no check for " + claim.getClass());
     }
@@ -49,23 +70,40 @@ record CountAuditor(Auditor auditor) {
 
     private boolean wasShared(Conclusion.SharedLock shared, Command.Write write) {
         Noted next = null;
-        for (Noted noted : auditor.trace.of(Noted.class).takeWhile(one -> !(one.fact() instanceof Fact.Apply apply && write.equals(apply.command()))).toList()) {
-            if (noted.fact() instanceof Fact.Lease lease && lease.change() == Fact.Lease.Change.GIVEN) {
+        for (Noted noted : auditor.trace
+                .of(Noted.class)
+                .takeWhile(one ->
+                        !(one.fact() instanceof Fact.Apply apply && write.equals(apply.command())))
+                .toList()) {
+            if (noted.fact() instanceof Fact.Lease lease
+                    && lease.change() == Fact.Lease.Change.GIVEN) {
                 boolean own = lease.client().equals(shared.operation().client());
-                next = own && lease.token() == write.token() ? null : next == null && !own ? noted : next;
+                next = own && lease.token() == write.token()
+                        ? null
+                        : next == null && !own ? noted : next;
             }
         }
         Fact.Lease successor = next == null ? null : (Fact.Lease) next.fact();
         FencedWrites.LostUpdate update = shared.update();
         return Objects.equals(shared.successor(), successor == null ? null : successor.client())
-                && shared.both() == (successor != null && operations().anyMatch(one -> one.client().equals(successor.client())
-                        && one.command() instanceof Command.Write other && other.token() == successor.token()))
+                && shared.both()
+                        == (successor != null
+                                && operations()
+                                        .anyMatch(one -> one.client().equals(successor.client())
+                                                && one.command() instanceof Command.Write other
+                                                && other.token() == successor.token()))
                 && (update == null || wasUnseen(update.lost(), update.by()));
     }
 
     private boolean wasUnseen(Operation lost, Operation by) {
-        return auditor.isInHistory(lost) && auditor.isInHistory(by) && lost.version().precedes(by.version())
-                && operations().filter(one -> one.ok() && one.isRead() && one.client().equals(by.client()) && one.precedes(by))
+        return auditor.isInHistory(lost)
+                && auditor.isInHistory(by)
+                && lost.version().precedes(by.version())
+                && operations()
+                        .filter(one -> one.ok()
+                                && one.isRead()
+                                && one.client().equals(by.client())
+                                && one.precedes(by))
                         .reduce((one, later) -> later)
                         .filter(read -> read.version().precedes(lost.version()))
                         .isPresent();
@@ -73,19 +111,34 @@ record CountAuditor(Auditor auditor) {
 
     private boolean wasEmpty(Conclusion.Empty empty, Operation first) {
         List<Operation> all = operations()
-                .filter(read -> read.ok() && read.isRead() && read.value().equals(Value.NIL) && operations()
-                        .anyMatch(one -> one.ok() && one.command() instanceof Command.Write write && write.key().equals(read.command().key()) && one.returnedNanos() < read.invokedNanos()))
+                .filter(read -> read.ok()
+                        && read.isRead()
+                        && read.value().equals(Value.NIL)
+                        && operations()
+                                .anyMatch(one -> one.ok()
+                                        && one.command() instanceof Command.Write write
+                                        && write.key().equals(read.command().key())
+                                        && one.returnedNanos() < read.invokedNanos()))
                 .toList();
-        return all.contains(first) && all.size() == empty.count()
-                && all.stream().mapToLong(Operation::returnedNanos).max().orElseThrow() == empty.untilNanos()
+        return all.contains(first)
+                && all.size() == empty.count()
+                && all.stream().mapToLong(Operation::returnedNanos).max().orElseThrow()
+                        == empty.untilNanos()
                 && auditor.isInHistory(empty.deletion())
-                && empty.deletion().command().equals(new Command.Delete(first.command().key()))
+                && empty.deletion()
+                        .command()
+                        .equals(new Command.Delete(first.command().key()))
                 && empty.deletion().invokedNanos() < first.returnedNanos();
     }
 
     private boolean wasStalest(Conclusion.Stalest stalest, long sinceNanos) {
-        List<ReadStaleness> stale = Staleness.of(auditor.run).stream().filter(ReadStaleness::stale).toList();
-        return stale.size() == stalest.count() && stale.stream().allMatch(one -> one.staleNanos() <= stalest.staleNanos())
-                && (operations().anyMatch(one -> one.ok() && one.returnedNanos() == sinceNanos) || auditor.trace.of(Noted.class).anyMatch(one -> one.atNanos() == sinceNanos));
+        List<ReadStaleness> stale =
+                Staleness.of(auditor.run).stream().filter(ReadStaleness::stale).toList();
+        return stale.size() == stalest.count()
+                && stale.stream().allMatch(one -> one.staleNanos() <= stalest.staleNanos())
+                && (operations().anyMatch(one -> one.ok() && one.returnedNanos() == sinceNanos)
+                        || auditor.trace
+                                .of(Noted.class)
+                                .anyMatch(one -> one.atNanos() == sinceNanos));
     }
 }

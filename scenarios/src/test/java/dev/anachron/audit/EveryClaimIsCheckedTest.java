@@ -1,48 +1,41 @@
 package dev.anachron.audit;
 
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.check.Dossier;
-import dev.anachron.explain.Explanation;
-
-
-
-
-import org.jspecify.annotations.Nullable;
-
-import java.util.Comparator;
-
-import java.util.ArrayList;
+import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
-import java.nio.file.Files;
+import dev.anachron.explain.Explanation;
+import dev.anachron.explain.Narrator;
+import dev.anachron.library.Library;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Simulated;
+import dev.anachron.run.blame.StoryCauses;
+import dev.anachron.scenario.Scenario;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.report.Judged;
-import dev.anachron.run.Judgement;
-import dev.anachron.library.Library;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.explain.Narrator;
-import dev.anachron.load.Overrides;
-import java.util.function.Predicate;
-import dev.anachron.scenario.Scenario;
-import dev.anachron.load.ScenarioLoader;
 import java.util.Set;
-import dev.anachron.run.Simulated;
-import dev.anachron.engine.Simulation;
-import dev.anachron.load.Source;
-import dev.anachron.run.blame.StoryCauses;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import java.util.TreeSet;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.lang.reflect.RecordComponent;
-import java.nio.file.Path;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * No sentence without a check. For each component of each kind of claim, some small run must have a claim that the auditor
@@ -53,7 +46,14 @@ class EveryClaimIsCheckedTest {
     private static final Path SAMPLES = Path.of("src/test/resources/dev/anachron/audit");
 
     /** For the kinds that no file has. */
-    private static final List<String> CATALOGUE = List.of("empty-record", "second-vote", "when-chosen", "two-configurations", "stale-vote", "jam-and-flood", "retried-command");
+    private static final List<String> CATALOGUE = List.of(
+            "empty-record",
+            "second-vote",
+            "when-chosen",
+            "two-configurations",
+            "stale-vote",
+            "jam-and-flood",
+            "retried-command");
 
     /** This sample stands for users' protocols, which keep no journal of transactions. */
     private static final String WITHOUT_JOURNAL = "fuzzy-read";
@@ -84,7 +84,12 @@ class EveryClaimIsCheckedTest {
                 .takeWhile(one -> !unchecked.isEmpty())
                 .forEach(this::sample);
         unchecked.forEach((kind, components) -> problems.add(kind.getName()
-                + (sampled.contains(kind) ? " may have a false " + components.stream().map(RecordComponent::getName).toList() : " has no sample")));
+                + (sampled.contains(kind)
+                        ? " may have a false "
+                                + components.stream()
+                                        .map(RecordComponent::getName)
+                                        .toList()
+                        : " has no sample")));
         assertThat(problems).isEmpty();
     }
 
@@ -101,8 +106,11 @@ class EveryClaimIsCheckedTest {
     private static List<Source> sources() throws Exception {
         List<Source> sources = new ArrayList<>();
         try (Stream<Path> files = Files.walk(SAMPLES)) {
-            for (Path file : files.filter(one -> one.toString().endsWith(".yaml")).sorted().toList()) {
-                sources.add(new Source(SAMPLES.relativize(file).toString(), Files.readString(file)));
+            for (Path file : files.filter(one -> one.toString().endsWith(".yaml"))
+                    .sorted()
+                    .toList()) {
+                sources.add(
+                        new Source(SAMPLES.relativize(file).toString(), Files.readString(file)));
             }
         }
         for (String name : CATALOGUE) {
@@ -111,30 +119,41 @@ class EveryClaimIsCheckedTest {
         return sources;
     }
 
-
     private record Sample(String name, Simulated simulated) {}
 
     private static Stream<Sample> runs(Source source) {
         try {
-            Scenario scenario = ScenarioLoader.load(source, Overrides.NONE, new Careless()).scenario();
+            Scenario scenario =
+                    ScenarioLoader.load(source, Overrides.NONE, new Careless()).scenario();
             return scenario.variants().stream()
-                    .map(variant -> new Sample(scenario.name() + ", " + variant.name(), new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()))));
+                    .map(variant -> new Sample(
+                            scenario.name() + ", " + variant.name(),
+                            new Simulated(
+                                    variant, Simulation.run(variant.setup(), scenario.seed()))));
         } catch (InvalidScenarioException e) {
-            return Stream.empty(); // some files are cases for the loader, or for other users' protocols
+            return Stream
+                    .empty(); // some files are cases for the loader, or for other users' protocols
         }
     }
 
-
     private void sample(Sample sample) {
         Judged judged = Judgement.within(BUDGET, sample.simulated());
-        Judged told = judged.run().history().operations().size() <= OPERATIONS_WITH_CAUSES ? StoryCauses.of(judged) : judged;
+        Judged told = judged.run().history().operations().size() <= OPERATIONS_WITH_CAUSES
+                ? StoryCauses.of(judged)
+                : judged;
         Map<Class<?>, Integer> tried = new HashMap<>();
-        Stream.concat(told.explained().stream(), told.limits().stream()).distinct().forEach(finding -> sample(sample.name(), told, finding, tried));
+        Stream.concat(told.explained().stream(), told.limits().stream())
+                .distinct()
+                .forEach(finding -> sample(sample.name(), told, finding, tried));
     }
 
     private void sample(String name, Judged judged, Finding finding, Map<Class<?>, Integer> tried) {
-        Dossier run = name.startsWith(WITHOUT_JOURNAL) ? new Dossier(judged.run().history(), judged.run().trace().withJournal(List.of())) : judged.dossier();
-        for (Claim claim : within(Explanation.of(finding.checker(), finding.verdict(), run, judged.causes(finding))).toList()) {
+        Dossier run = name.startsWith(WITHOUT_JOURNAL)
+                ? new Dossier(judged.run().history(), judged.run().trace().withJournal(List.of()))
+                : judged.dossier();
+        for (Claim claim : within(Explanation.of(
+                        finding.checker(), finding.verdict(), run, judged.causes(finding)))
+                .toList()) {
             Class<?> kind = claim.getClass();
             List<RecordComponent> open = unchecked.get(kind);
             if (open == null || tried.merge(kind, 1, Integer::sum) > OF_A_KIND_IN_A_RUN) {
@@ -142,13 +161,16 @@ class EveryClaimIsCheckedTest {
             }
             Auditor auditor = Auditor.of(claim, finding, run);
             Predicate<Claim> isTrue = one -> auditor.isTrue(one)
-                    && (!(one instanceof Conclusion.Cause cause) || new CauseAuditor(judged, finding).isTrue(cause));
+                    && (!(one instanceof Conclusion.Cause cause)
+                            || new CauseAuditor(judged, finding).isTrue(cause));
             if (isTrue.test(claim)) {
                 sampled.add(kind);
-                open.removeIf(component -> Falsifier.falsified(claim, component).anyMatch(other -> rejects(isTrue, other)));
+                open.removeIf(component -> Falsifier.falsified(claim, component)
+                        .anyMatch(other -> rejects(isTrue, other)));
                 unchecked.values().removeIf(List::isEmpty);
             } else {
-                problems.add(name + ": false " + kind.getSimpleName() + ": " + new Narrator(judged.dossier()).sentence(claim).text());
+                problems.add(name + ": false " + kind.getSimpleName() + ": "
+                        + new Narrator(judged.dossier()).sentence(claim).text());
             }
         }
     }
@@ -165,8 +187,13 @@ class EveryClaimIsCheckedTest {
     /** The claims of a story, with those that are parts of others. */
     private static Stream<Claim> within(@Nullable Object value) {
         if (value instanceof Claim claim) {
-            return Stream.concat(Stream.of(claim), Stream.of(claim.getClass().getRecordComponents()).flatMap(part -> within(Falsifier.value(claim, part))));
+            return Stream.concat(
+                    Stream.of(claim),
+                    Stream.of(claim.getClass().getRecordComponents())
+                            .flatMap(part -> within(Falsifier.value(claim, part))));
         }
-        return value instanceof List<?> list ? list.stream().flatMap(EveryClaimIsCheckedTest::within) : Stream.empty();
+        return value instanceof List<?> list
+                ? list.stream().flatMap(EveryClaimIsCheckedTest::within)
+                : Stream.empty();
     }
 }

@@ -1,21 +1,20 @@
 package dev.anachron.audit;
 
-import dev.anachron.explain.Claim;
-import java.util.List;
-import java.util.Map;
 import dev.anachron.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
-import java.util.stream.Stream;
-import dev.anachron.trace.Trace;
-import java.util.TreeMap;
 import dev.anachron.base.Value;
-
+import dev.anachron.explain.Claim;
+import dev.anachron.trace.Trace;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes false claims out of true ones. */
 final class Falsifier {
@@ -51,11 +50,14 @@ final class Falsifier {
         } else if (value instanceof Enum<?> constant) {
             return Stream.of(constant.getDeclaringClass().getEnumConstants());
         } else if (value instanceof List<?> list && !list.isEmpty()) {
-            return others(list.get(0), depth).map(first -> Stream.concat(Stream.of(first), list.stream().skip(1)).toList());
+            return others(list.get(0), depth)
+                    .map(first -> Stream.concat(Stream.of(first), list.stream().skip(1))
+                            .toList());
         } else if (value instanceof Map<?, ?>) {
             return Stream.of(new TreeMap<>());
         } else if (value instanceof Record whole && depth > 0) {
-            return Stream.of(whole.getClass().getRecordComponents()).flatMap(part -> changed(whole, part, depth - 1));
+            return Stream.of(whole.getClass().getRecordComponents())
+                    .flatMap(part -> changed(whole, part, depth - 1));
         }
         return Stream.empty();
     }
@@ -63,7 +65,9 @@ final class Falsifier {
     private static Stream<Object> changed(Object whole, RecordComponent component, int depth) {
         Object value = value(whole, component);
         return others(value, depth)
-                .filter(other -> !other.equals(value) && (component.getType().isPrimitive() || component.getType().isInstance(other)))
+                .filter(other -> !other.equals(value)
+                        && (component.getType().isPrimitive()
+                                || component.getType().isInstance(other)))
                 .flatMap(other -> with(whole, component, other).stream());
     }
 
@@ -71,9 +75,13 @@ final class Falsifier {
     private static Optional<Object> with(Object whole, RecordComponent changed, Object other) {
         List<RecordComponent> all = List.of(whole.getClass().getRecordComponents());
         try {
-            Constructor<?> constructor = whole.getClass().getDeclaredConstructor(all.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
+            Constructor<?> constructor = whole.getClass()
+                    .getDeclaredConstructor(
+                            all.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
             constructor.setAccessible(true);
-            return Optional.of(constructor.newInstance(all.stream().map(one -> one.getName().equals(changed.getName()) ? other : value(whole, one)).toArray()));
+            return Optional.of(constructor.newInstance(all.stream()
+                    .map(one -> one.getName().equals(changed.getName()) ? other : value(whole, one))
+                    .toArray()));
         } catch (InvocationTargetException refused) {
             return Optional.empty();
         } catch (ReflectiveOperationException e) {

@@ -1,26 +1,26 @@
 package dev.anachron.audit;
 
+import dev.anachron.audit.Ledger.Book;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.explain.Change;
+import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.Clocks;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.ClockChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.history.Operation;
 import java.util.Set;
-import java.util.stream.Stream;
-import dev.anachron.trace.Trace;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.anachron.base.Version;
-
-import dev.anachron.explain.Change;
-import dev.anachron.audit.Ledger.Book;
-import java.util.Deque;
-import java.util.ArrayDeque;
-import dev.anachron.trace.Clocks;
-import dev.anachron.trace.TraceEvent.ClockChanged;
+import java.util.stream.Stream;
 
 /** Decides whether a node in a {@link Ledger} has a change. */
 record Holdings(Trace trace) {
@@ -110,11 +110,16 @@ record Holdings(Trace trace) {
     boolean exists(Change change, Auditor auditor) {
         Operation told = change.operation();
         if (told != null) {
-            return auditor.isInHistory(told) && told.version().equals(change.version()) && told.command().equals(change.command());
+            return auditor.isInHistory(told)
+                    && told.version().equals(change.version())
+                    && told.command().equals(change.command());
         }
         return auditor.existed(change.version(), trace.events().endNanos())
-                || auditor.run.history().operations().stream().anyMatch(one -> one.version().equals(change.version()))
-                || facts(Fact.Written.class).anyMatch(noted -> ((Fact.Written) noted.fact()).version().equals(change.version()));
+                || auditor.run.history().operations().stream()
+                        .anyMatch(one -> one.version().equals(change.version()))
+                || facts(Fact.Written.class)
+                        .anyMatch(noted ->
+                                ((Fact.Written) noted.fact()).version().equals(change.version()));
     }
 
     Stream<Noted> facts(Class<? extends Fact> kind) {

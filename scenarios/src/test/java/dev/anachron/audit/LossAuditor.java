@@ -1,32 +1,33 @@
 package dev.anachron.audit;
 
-import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.audit.Ledger.Book;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.base.Version;
+import dev.anachron.explain.Copy;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
 import java.util.Objects;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Set;
-import dev.anachron.base.SimTime;
-import java.util.stream.Stream;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent;
 import java.util.TreeMap;
-import dev.anachron.base.Version;
-
-import dev.anachron.explain.Copy;
-import dev.anachron.audit.Ledger.Book;
+import java.util.stream.Stream;
 
 /** Checks the claims that a node lost a change, or got an older one. */
 record LossAuditor(Auditor auditor, Trace trace, Holdings holdings) {
 
     boolean isGone(Copy.Gone gone) {
         return auditor.isInTrace(gone.event())
-                && gone.atNanos() == Math.min(gone.event().atNanos(), trace.events().endNanos())
+                && gone.atNanos()
+                        == Math.min(gone.event().atNanos(), trace.events().endNanos())
                 && gone.down() == trace.aftermath().onDisks().contains(gone.event())
                 && gone.nodes().contains(new NodeId(gone.event().place()))
                 && gone.nodes().stream().allMatch(node -> isGone(gone, node));
@@ -79,7 +80,8 @@ record LossAuditor(Auditor auditor, Trace trace, Holdings holdings) {
                 latest.put(written.version(), written);
             }
         }
-        return !replaced.nodes().isEmpty() && !including.contains(replaced.by())
+        return !replaced.nodes().isEmpty()
+                && !including.contains(replaced.by())
                 && including.contains(replaced.held())
                 && replaced.nodes().stream()
                         .allMatch(node -> stores(
@@ -124,19 +126,23 @@ record LossAuditor(Auditor auditor, Trace trace, Holdings holdings) {
 
     boolean isUnsaved(Copy.Unsaved unsaved) {
         List<TraceEvent> since = trace.events().stream()
-                .filter(event -> event.atNanos() >= unsaved.operation().invokedNanos() && event.atNanos() <= unsaved.atNanos()
+                .filter(event -> event.atNanos() >= unsaved.operation().invokedNanos()
+                        && event.atNanos() <= unsaved.atNanos()
                         && event.place().equals(unsaved.node().name()))
                 .toList();
         List<TraceEvent> before = since.stream()
-                .takeWhile(event -> !(event instanceof ProcessChanged crash && crash.change() == ProcessChanged.Change.CRASHED
+                .takeWhile(event -> !(event instanceof ProcessChanged crash
+                        && crash.change() == ProcessChanged.Change.CRASHED
                         && crash.atNanos() == unsaved.atNanos()))
                 .toList();
         return before.size() < since.size()
                 && unsaved.node().equals(unsaved.operation().servedBy())
                 && !unsaved.operation().isRead()
                 && before.stream().noneMatch(TraceEvent.Saved.class::isInstance)
-                && unsaved.silent() == before.stream()
-                        .noneMatch(event -> event instanceof Sent sent && auditor.run.shard().nodes().contains(sent.to()));
+                && unsaved.silent()
+                        == before.stream()
+                                .noneMatch(event -> event instanceof Sent sent
+                                        && auditor.run.shard().nodes().contains(sent.to()));
     }
 
     boolean isMerged(Copy.Merged merged) {
@@ -145,8 +151,12 @@ record LossAuditor(Auditor auditor, Trace trace, Holdings holdings) {
         return auditor.isInTrace(message)
                 && merged.atNanos() == message.atNanos()
                 && message.message().text().contains(item)
-                && trace.of(Sent.class).anyMatch(sent -> sent.id() == message.id() && sent.atNanos() == merged.sentNanos())
-                && trace.of(Sent.class).anyMatch(sent -> sent.atNanos() >= merged.atNanos()
-                        && sent.from().equals(message.to()) && sent.message().text().contains(item));
+                && trace.of(Sent.class)
+                        .anyMatch(sent ->
+                                sent.id() == message.id() && sent.atNanos() == merged.sentNanos())
+                && trace.of(Sent.class)
+                        .anyMatch(sent -> sent.atNanos() >= merged.atNanos()
+                                && sent.from().equals(message.to())
+                                && sent.message().text().contains(item));
     }
 }

@@ -1,21 +1,22 @@
 package dev.anachron.audit;
 
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.spi.Fact;
-import java.util.HashSet;
-import dev.anachron.trace.TraceEvent.Input;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.anachron.explain.NodeClaim;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import java.util.Optional;
+import dev.anachron.explain.NodeClaim;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.Reason;
-import dev.anachron.trace.TraceEvent.Sent;
-import java.util.Set;
-import dev.anachron.trace.TraceEvent.TimerFired;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Input;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Checks the claims about the behaviour of nodes of any protocol. */
 record NodeAuditor(Auditor auditor) {
@@ -26,35 +27,62 @@ record NodeAuditor(Auditor auditor) {
         } else if (claim instanceof NodeClaim.Loop loop) {
             return isLoop(loop, loop.inputs());
         } else if (claim instanceof NodeClaim.Threw threw) {
-            return trace.aftermath().exceptions().contains(threw.exception()) && claim.atNanos() == threw.exception().atNanos();
+            return trace.aftermath().exceptions().contains(threw.exception())
+                    && claim.atNanos() == threw.exception().atNanos();
         } else if (claim instanceof NodeClaim.Refusal refusal) {
-            return trace.reasons().contains(refusal.reason()) && refusal.reason().kind() == Reason.Kind.REFUSES && claim.atNanos() == refusal.reason().atNanos();
+            return trace.reasons().contains(refusal.reason())
+                    && refusal.reason().kind() == Reason.Kind.REFUSES
+                    && claim.atNanos() == refusal.reason().atNanos();
         } else if (claim instanceof NodeClaim.Unreached unreached) {
             return auditor.isInHistory(unreached.earlier())
                     && claim.atNanos() == unreached.operation().returnedNanos()
-                    && trace.of(Delivered.class).noneMatch(one -> one.to().equals(unreached.operation().servedBy()) && auditor.run.shard().nodes().contains(one.from())
-                            && one.atNanos() >= unreached.earlier().invokedNanos() && one.atNanos() <= claim.atNanos());
+                    && trace.of(Delivered.class)
+                            .noneMatch(one -> one.to()
+                                            .equals(unreached.operation().servedBy())
+                                    && auditor.run.shard().nodes().contains(one.from())
+                                    && one.atNanos() >= unreached.earlier().invokedNanos()
+                                    && one.atNanos() <= claim.atNanos());
         } else if (claim instanceof NodeClaim.SameId same) {
-            return auditor.isInHistory(same.earlier()) && !same.earlier().equals(same.operation()) && same.earlier().value().equals(same.operation().value())
-                    && claim.atNanos() == Math.max(same.earlier().returnedNanos(), same.operation().returnedNanos());
+            return auditor.isInHistory(same.earlier())
+                    && !same.earlier().equals(same.operation())
+                    && same.earlier().value().equals(same.operation().value())
+                    && claim.atNanos()
+                            == Math.max(
+                                    same.earlier().returnedNanos(),
+                                    same.operation().returnedNanos());
         } else if (claim instanceof NodeClaim.Lagging lagging) {
             return claim.atNanos() == trace.endNanos() && lagged(lagging);
         } else if (claim instanceof NodeClaim.Traffic traffic) {
-            return claim.atNanos() == trace.endNanos() && traffic.total() == trace.of(Sent.class).count()
-                    && traffic.count() == trace.of(Sent.class).filter(one -> one.message().type().equals(traffic.type())).count();
+            return claim.atNanos() == trace.endNanos()
+                    && traffic.total() == trace.of(Sent.class).count()
+                    && traffic.count()
+                            == trace.of(Sent.class)
+                                    .filter(one -> one.message().type().equals(traffic.type()))
+                                    .count();
         }
         throw new AssertionError("no check for " + claim.getClass());
     }
 
     private boolean wereMisordered(NodeClaim.Misordered claim, Noted first, Noted second) {
-        boolean less = ((Fact.Event) first.fact()).time().isBefore(((Fact.Event) second.fact()).time());
-        return auditor.isInTrace(first) && auditor.isInTrace(second) && claim.atNanos() == Math.max(first.atNanos(), second.atNanos())
+        boolean less =
+                ((Fact.Event) first.fact()).time().isBefore(((Fact.Event) second.fact()).time());
+        return auditor.isInTrace(first)
+                && auditor.isInTrace(second)
+                && claim.atNanos() == Math.max(first.atNanos(), second.atNanos())
                 && switch (claim.relation()) {
-                    case SAME_NODE -> !less && auditor.before(second, Noted.class)
-                            .filter(one -> one.node().equals(second.node()) && one.fact() instanceof Fact.Event)
-                            .reduce((one, later) -> later)
-                            .equals(Optional.of(first));
-                    case MESSAGE -> !less && auditor.trace.of(Delivered.class).anyMatch(one -> one.number() == second.cause() && cause(one) == first.cause());
+                    case SAME_NODE ->
+                        !less
+                                && auditor.before(second, Noted.class)
+                                        .filter(one -> one.node().equals(second.node())
+                                                && one.fact() instanceof Fact.Event)
+                                        .reduce((one, later) -> later)
+                                        .equals(Optional.of(first));
+                    case MESSAGE ->
+                        !less
+                                && auditor.trace
+                                        .of(Delivered.class)
+                                        .anyMatch(one -> one.number() == second.cause()
+                                                && cause(one) == first.cause());
                     case CONCURRENT -> less && !reaches(first, second) && !reaches(second, first);
                 };
     }
@@ -77,26 +105,43 @@ record NodeAuditor(Auditor auditor) {
 
     private boolean isLoop(NodeClaim.Loop loop, List<Input> inputs) {
         Input last = inputs.get(inputs.size() - 1);
-        return inputs.size() > 1 && last.atNanos() == loop.atNanos() && last.process().equals(inputs.get(0).process()) && kind(last).equals(kind(inputs.get(0)))
+        return inputs.size() > 1
+                && last.atNanos() == loop.atNanos()
+                && last.process().equals(inputs.get(0).process())
+                && kind(last).equals(kind(inputs.get(0)))
                 && inputs.stream().allMatch(auditor::isInTrace)
-                && IntStream.range(1, inputs.size()).allMatch(i -> cause(inputs.get(i)) == inputs.get(i - 1).number());
+                && IntStream.range(1, inputs.size())
+                        .allMatch(i -> cause(inputs.get(i)) == inputs.get(i - 1).number());
     }
 
     private static Class<?> kind(Input input) {
-        return input instanceof Delivered got ? got.message().getClass() : ((TimerFired) input).timer().getClass();
+        return input instanceof Delivered got
+                ? got.message().getClass()
+                : ((TimerFired) input).timer().getClass();
     }
 
     private int cause(Input input) {
         return input instanceof Delivered got
-                ? auditor.trace.of(Sent.class).filter(sent -> sent.id() == got.id()).findFirst().orElseThrow().cause()
+                ? auditor.trace
+                        .of(Sent.class)
+                        .filter(sent -> sent.id() == got.id())
+                        .findFirst()
+                        .orElseThrow()
+                        .cause()
                 : input.cause();
     }
 
     private boolean lagged(NodeClaim.Lagging lagging) {
         return auditor.run.shard().nodes().contains(lagging.node())
-                && Ledger.after(auditor.trace, lagging.atNanos()).of(lagging.node()).applied.position() < lagging.entry()
-                && auditor.trace.of(Noted.class)
-                        .filter(one -> one.fact() instanceof Fact.Apply apply && apply.entry().position() == lagging.entry())
+                && Ledger.after(auditor.trace, lagging.atNanos())
+                                .of(lagging.node())
+                                .applied
+                                .position()
+                        < lagging.entry()
+                && auditor.trace
+                        .of(Noted.class)
+                        .filter(one -> one.fact() instanceof Fact.Apply apply
+                                && apply.entry().position() == lagging.entry())
                         .limit(1)
                         .anyMatch(one -> one.atNanos() == lagging.sinceNanos());
     }

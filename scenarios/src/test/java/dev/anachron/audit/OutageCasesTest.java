@@ -1,27 +1,27 @@
 package dev.anachron.audit;
 
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.anachron.check.Verdict.Evidence;
-import java.nio.file.Files;
-import dev.anachron.report.Judged;
-import dev.anachron.run.Judgement;
-import java.util.List;
-import dev.anachron.explain.Narrator;
-import dev.anachron.load.Overrides;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.run.Simulated;
-import dev.anachron.run.blame.StoryCauses;
-import dev.anachron.picture.view.story.StoryDiagram;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Narrator;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.picture.view.story.StoryDiagram;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Simulated;
+import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.Scenario;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Outages, slow operations and elections: the cause in the answer, and what the story must and must not say. */
 @Tag("slow")
@@ -52,16 +52,27 @@ class OutageCasesTest {
             overload             | n1 was busy | already repeated | disk
             slow-leader          | n1 needed 80 ms for one write | took | majority
             """)
-    void theStoryIsTrueAndNamesTheMechanism(String name, String cause, String said, String unsaid) throws Exception {
-        Scenario scenario = ScenarioLoader.load(new Source(name, Files.readString(CASES.resolve(name + ".yaml"))), Overrides.NONE).scenario();
+    void theStoryIsTrueAndNamesTheMechanism(String name, String cause, String said, String unsaid)
+            throws Exception {
+        Scenario scenario = ScenarioLoader.load(
+                        new Source(name, Files.readString(CASES.resolve(name + ".yaml"))),
+                        Overrides.NONE)
+                .scenario();
         Scenario.Variant variant = scenario.variants().get(0);
-        Judged judged = StoryCauses.of(Judgement.check(List.of(new Simulated(variant, Simulation.run(variant.setup(), scenario.seed())))).get(0));
+        Judged judged = StoryCauses.of(Judgement.check(List.of(
+                        new Simulated(variant, Simulation.run(variant.setup(), scenario.seed()))))
+                .get(0));
         List<Claim> story = judged.claims(judged.unanswered().get(0));
         Narrator narrator = new Narrator(judged.dossier());
 
         assertThat(story).allMatch(new Auditor(judged.dossier())::isTrue);
         assertThat(narrator.cause(story).orElseThrow()).contains(cause);
-        assertThat(narrator.sentences(story).stream().map(Evidence::text).collect(Collectors.joining("\n"))).contains(said).doesNotContain(unsaid);
-        assertThat(StoryDiagram.of(judged, story).orElseThrow().wide().omitted()).isEmpty();
+        assertThat(narrator.sentences(story).stream()
+                        .map(Evidence::text)
+                        .collect(Collectors.joining("\n")))
+                .contains(said)
+                .doesNotContain(unsaid);
+        assertThat(StoryDiagram.of(judged, story).orElseThrow().wide().omitted())
+                .isEmpty();
     }
 }

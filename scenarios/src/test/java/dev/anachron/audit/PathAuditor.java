@@ -1,10 +1,5 @@
 package dev.anachron.audit;
 
-import java.util.Objects;
-
-import java.util.ArrayList;
-import java.util.Collections;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.invariant.Roles;
@@ -24,8 +19,11 @@ import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -43,9 +41,11 @@ final class PathAuditor {
     }
 
     boolean isTrue(Path claim) {
- if (claim.atNanos() > claim.untilNanos() || claim.atNanos() < 0 || claim.untilNanos() > trace.endNanos()) {
- return false;
- } else if (claim instanceof Path.Messages some) {
+        if (claim.atNanos() > claim.untilNanos()
+                || claim.atNanos() < 0
+                || claim.untilNanos() > trace.endNanos()) {
+            return false;
+        } else if (claim instanceof Path.Messages some) {
             Map<Long, TraceEvent> ends = new TreeMap<>();
             trace.of(Delivered.class).forEach(one -> ends.putIfAbsent(one.id(), one));
             trace.of(Dropped.class).forEach(one -> ends.put(one.id(), one));
@@ -55,36 +55,58 @@ final class PathAuditor {
                             && some.types().contains(one.message().type()))
                     .filter(one -> ended(one, ends.get(one.id()), some))
                     .toList();
-            return sent.size() >= some.count() && fits(some, sent, ends)
+            return sent.size() >= some.count()
+                    && fits(some, sent, ends)
                     && sent.stream().map(Sent::from).toList().containsAll(some.by())
                     && sent.stream().map(Sent::to).toList().containsAll(some.to());
         } else if (claim instanceof Path.Refused refused) {
             return reasons(claim, Reason.Kind.REFUSES)
-                                    .filter(one -> (!refused.always() || one.why().equals(refused.why())) && refused.by().contains(one.node())
-                                            && refused.to().contains(one.party()))
+                                    .filter(one ->
+                                            (!refused.always() || one.why().equals(refused.why()))
+                                                    && refused.by().contains(one.node())
+                                                    && refused.to().contains(one.party()))
                                     .count()
                             >= refused.count()
-                    && (refused.type().isEmpty() || within(Delivered.class, claim).anyMatch(one -> refused.by().contains(one.to()) && one.message().type().equals(refused.type())))
- && (refused.always() || reasons(claim, Reason.Kind.REFUSES).anyMatch(one -> refused.by().contains(one.node()) && !one.why().equals(refused.why())))
- && allSaid(refused.by(), Reason.Kind.REFUSES, refused.why(), claim);
+                    && (refused.type().isEmpty()
+                            || within(Delivered.class, claim)
+                                    .anyMatch(one -> refused.by().contains(one.to())
+                                            && one.message().type().equals(refused.type())))
+                    && (refused.always()
+                            || reasons(claim, Reason.Kind.REFUSES)
+                                    .anyMatch(one -> refused.by().contains(one.node())
+                                            && !one.why().equals(refused.why())))
+                    && allSaid(refused.by(), Reason.Kind.REFUSES, refused.why(), claim);
         } else if (claim instanceof Path.Waited waited) {
             return allSaid(waited.by(), Reason.Kind.WAITS, waited.what(), claim);
         } else if (claim instanceof Path.PutOff answers) {
             return within(Sent.class, claim)
-                            .filter(one -> answers.by().contains(one.from())
-                                    && response(one.message())
-                                            .filter(answer -> answer.type()
-                                                    .equals(answers.answer().type()) && (!(answer instanceof Response.Redirect to) || Objects.equals(to.leader(), ((Response.Redirect) answers.answer()).leader())))
-                                            .isPresent())
-                            .count()
-                    >= answers.count() && within(Sent.class, claim).flatMap(one -> response(one.message()).stream()).anyMatch(answers.answer()::equals);
+                                    .filter(one -> answers.by().contains(one.from())
+                                            && response(one.message())
+                                                    .filter(answer -> answer.type()
+                                                                    .equals(answers.answer()
+                                                                            .type())
+                                                            && (!(answer
+                                                                            instanceof
+                                                                            Response.Redirect to)
+                                                                    || Objects.equals(
+                                                                            to.leader(),
+                                                                            ((Response.Redirect)
+                                                                                            answers
+                                                                                                    .answer())
+                                                                                    .leader())))
+                                                    .isPresent())
+                                    .count()
+                            >= answers.count()
+                    && within(Sent.class, claim)
+                            .flatMap(one -> response(one.message()).stream())
+                            .anyMatch(answers.answer()::equals);
         } else if (claim instanceof Path.Unanswered requests) {
             return areUnanswered(requests);
         } else if (claim instanceof Path.Leaderless) {
             return isLeaderless(claim);
         } else if (claim instanceof Path.Stopped stopped) {
- return wereStopped(stopped);
- } else if (claim instanceof Path.Silent silent) {
+            return wereStopped(stopped);
+        } else if (claim instanceof Path.Silent silent) {
             return within(Sent.class, claim)
                             .noneMatch(one -> one.from().equals(silent.client())
                                     && one.atNanos() > claim.atNanos()
@@ -96,17 +118,26 @@ final class PathAuditor {
                                     claim.atNanos(),
                                     claim.untilNanos()));
         } else if (claim instanceof Path.NeverStood) {
- return candidacies(claim).allMatch(one -> one.atNanos() == claim.untilNanos());
+            return candidacies(claim).allMatch(one -> one.atNanos() == claim.untilNanos());
         } else if (claim instanceof Path.Queue queue) {
             return hadQueue(queue);
- } else if (claim instanceof Path.SlowWork work) {
- return !Ledger.after(trace, work.untilNanos() - 1).of(work.node()).paused
-   && within(TraceEvent.Input.class, claim).anyMatch(one -> one.atNanos() == work.atNanos() && one.process().equals(work.node()))
-   && within(TraceEvent.class, claim).filter(one -> one.atNanos() == work.untilNanos() && one.place().equals(work.node().name()) && (one instanceof Sent || one instanceof TraceEvent.Saved)).limit(1).anyMatch(one -> one instanceof TraceEvent.Saved == work.wrote());
- } else if (claim instanceof Path.More more) {
- return sent(more, more.atNanos(), more.untilNanos()) == more.count() && sent(more, 2 * more.atNanos() - more.untilNanos(), more.atNanos()) == more.before();
- }
- throw new AssertionError("no check for " + claim.getClass());
+        } else if (claim instanceof Path.SlowWork work) {
+            return !Ledger.after(trace, work.untilNanos() - 1).of(work.node()).paused
+                    && within(TraceEvent.Input.class, claim)
+                            .anyMatch(one -> one.atNanos() == work.atNanos()
+                                    && one.process().equals(work.node()))
+                    && within(TraceEvent.class, claim)
+                            .filter(one -> one.atNanos() == work.untilNanos()
+                                    && one.place().equals(work.node().name())
+                                    && (one instanceof Sent || one instanceof TraceEvent.Saved))
+                            .limit(1)
+                            .anyMatch(one -> one instanceof TraceEvent.Saved == work.wrote());
+        } else if (claim instanceof Path.More more) {
+            return sent(more, more.atNanos(), more.untilNanos()) == more.count()
+                    && sent(more, 2 * more.atNanos() - more.untilNanos(), more.atNanos())
+                            == more.before();
+        }
+        throw new AssertionError("no check for " + claim.getClass());
     }
 
     private <T extends TraceEvent> Stream<T> within(Class<T> kind, Path claim) {
@@ -224,9 +255,17 @@ final class PathAuditor {
     /** The purpose, the fault and the time on the way. */
     private boolean fits(Path.Messages some, List<Sent> sent, Map<Long, TraceEvent> ends) {
         FaultChanged fault = some.fault();
-        List<Long> took = sent.stream().flatMap(one -> ends.get(one.id()) instanceof Delivered end ? Stream.of(end.arrivedNanos() - one.atNanos(), end.atNanos() - one.atNanos()) : Stream.empty()).toList();
-        return (fault == null || (fault.began() && trace.of(FaultChanged.class).anyMatch(fault::equals)))
-                && (some.totalNanos() == 0 || (took.stream().anyMatch(nanos -> nanos <= some.tookNanos()) && took.stream().anyMatch(nanos -> nanos >= some.tookNanos())))
+        List<Long> took = sent.stream()
+                .flatMap(one -> ends.get(one.id()) instanceof Delivered end
+                        ? Stream.of(
+                                end.arrivedNanos() - one.atNanos(), end.atNanos() - one.atNanos())
+                        : Stream.empty())
+                .toList();
+        return (fault == null
+                        || (fault.began() && trace.of(FaultChanged.class).anyMatch(fault::equals)))
+                && (some.totalNanos() == 0
+                        || (took.stream().anyMatch(nanos -> nanos <= some.tookNanos())
+                                && took.stream().anyMatch(nanos -> nanos >= some.tookNanos())))
                 && sent.stream().anyMatch(one -> switch (some.purpose()) {
                     case REQUEST -> one.message() instanceof Request;
                     case ANSWER -> response(one.message()).isPresent();
@@ -235,7 +274,12 @@ final class PathAuditor {
     }
 
     private long sent(Path.More more, long fromNanos, long toNanos) {
-        return trace.of(Sent.class).filter(one -> one.atNanos() >= fromNanos && one.atNanos() < toNanos && one.to().equals(more.node()) && one.message().type().equals(more.type())).count();
+        return trace.of(Sent.class)
+                .filter(one -> one.atNanos() >= fromNanos
+                        && one.atNanos() < toNanos
+                        && one.to().equals(more.node())
+                        && one.message().type().equals(more.type()))
+                .count();
     }
 
     private boolean hadQueue(Path.Queue queue) {
@@ -243,26 +287,43 @@ final class PathAuditor {
         List<Boolean> outdated = new ArrayList<>();
         boolean waited = false;
         for (TraceEvent event : trace.events()) {
-            if (event instanceof Sent sent && sent.message() instanceof Request request && request.client().equals(sent.from())) {
+            if (event instanceof Sent sent
+                    && sent.message() instanceof Request request
+                    && request.client().equals(sent.from())) {
                 latest.put(sent.from(), request);
-            } else if (event instanceof Delivered one && one.to().equals(queue.node()) && one.atNanos() >= queue.atNanos() && one.atNanos() <= queue.untilNanos()) {
+            } else if (event instanceof Delivered one
+                    && one.to().equals(queue.node())
+                    && one.atNanos() >= queue.atNanos()
+                    && one.atNanos() <= queue.untilNanos()) {
                 waited |= one.atNanos() - one.arrivedNanos() == queue.longestNanos();
                 if (one.message() instanceof Request request) {
                     Request last = latest.getOrDefault(request.client(), request);
-                    outdated.add(last.serial() > request.serial() || (last.serial() == request.serial() && last.attempt() > request.attempt()));
+                    outdated.add(last.serial() > request.serial()
+                            || (last.serial() == request.serial()
+                                    && last.attempt() > request.attempt()));
                 }
             }
         }
-        return waited && outdated.size() == queue.taken() && Collections.frequency(outdated, true) == queue.outdated();
+        return waited
+                && outdated.size() == queue.taken()
+                && Collections.frequency(outdated, true) == queue.outdated();
     }
 
     private boolean wereStopped(Path.Stopped claim) {
         Ledger then = Ledger.after(trace, claim.atNanos());
-        List<NodeId> all = Stream.concat(claim.down().stream(), claim.paused().stream()).toList();
+        List<NodeId> all =
+                Stream.concat(claim.down().stream(), claim.paused().stream()).toList();
         return claim.down().stream().noneMatch(node -> then.of(node).up)
                 && claim.paused().stream().allMatch(node -> then.of(node).paused)
-                && within(ProcessChanged.class, claim).noneMatch(one -> all.contains(one.node()) && one.change() != ProcessChanged.Change.REFUSED && one.atNanos() > claim.atNanos() && one.atNanos() < claim.untilNanos())
-                && claim.total() == trace.shards().all().stream().mapToInt(shard -> shard.nodes().size()).sum()
+                && within(ProcessChanged.class, claim)
+                        .noneMatch(one -> all.contains(one.node())
+                                && one.change() != ProcessChanged.Change.REFUSED
+                                && one.atNanos() > claim.atNanos()
+                                && one.atNanos() < claim.untilNanos())
+                && claim.total()
+                        == trace.shards().all().stream()
+                                .mapToInt(shard -> shard.nodes().size())
+                                .sum()
                 && (!claim.noMajority() || 2 * all.size() >= claim.total());
     }
 }

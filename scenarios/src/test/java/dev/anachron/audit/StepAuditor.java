@@ -1,25 +1,25 @@
 package dev.anachron.audit;
 
-import dev.anachron.explain.Claim;
-import java.util.stream.Collectors;
 import dev.anachron.base.Command;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.DescriptionSearch;
-import dev.anachron.spi.Fact;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
-import dev.anachron.check.Operations;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.spi.Request;
-import dev.anachron.trace.TraceEvent.Sent;
-import java.util.Set;
-import dev.anachron.explain.Step;
-import dev.anachron.trace.Trace;
-import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
+import dev.anachron.check.txn.TransactionNumbers;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Step;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the steps of stories with the trace and the history. */
 final class StepAuditor {
@@ -35,28 +35,43 @@ final class StepAuditor {
         if (step instanceof Step.Fault fault) {
             return auditor.happened(fault.event(), step);
         } else if (step instanceof Step.Processes all) {
-            return !all.nodes().isEmpty() && all.nodes().stream()
-                    .allMatch(node -> trace.of(ProcessChanged.class)
-                            .anyMatch(one -> one.node().equals(node) && one.atNanos() == all.atNanos() && one.change() == all.change() && one.fault() == all.fault()));
+            return !all.nodes().isEmpty()
+                    && all.nodes().stream()
+                            .allMatch(node -> trace.of(ProcessChanged.class)
+                                    .anyMatch(one -> one.node().equals(node)
+                                            && one.atNanos() == all.atNanos()
+                                            && one.change() == all.change()
+                                            && one.fault() == all.fault()));
         } else if (step instanceof Step.Clock clock) {
             return auditor.happened(clock.clock(), step);
         } else if (step instanceof Step.Stated stated) {
-            return auditor.happened(stated.noted(), step) && new LockAuditor(auditor).foreignRelease(stated.noted()).isEmpty();
+            return auditor.happened(stated.noted(), step)
+                    && new LockAuditor(auditor).foreignRelease(stated.noted()).isEmpty();
         } else if (step instanceof Step.Unaware unaware) {
             return wasUnaware(unaware);
         } else if (step instanceof Step.Disturbed disturbed) {
             Delivered message = disturbed.message();
             return auditor.happened(message, step)
-                    && trace.of(Sent.class).anyMatch(sent -> sent.id() == message.id() && sent.atNanos() == disturbed.sentNanos())
-                    && (message.disturbance() != null || message.arrivedNanos() < message.atNanos());
+                    && trace.of(Sent.class)
+                            .anyMatch(sent -> sent.id() == message.id()
+                                    && sent.atNanos() == disturbed.sentNanos())
+                    && (message.disturbance() != null
+                            || message.arrivedNanos() < message.atNanos());
         } else if (step instanceof Step.Outdated old) {
             return auditor.happened(old.message(), step)
                     && old.epoch() < old.own().epoch()
-                    && old.own().equals(Ledger.before(trace, old.message()).of(old.message().to()).role)
-                    && DescriptionSearch.saysNumber(old.message().message(), old.own().era(), old.epoch())
-                    && trace.events().stream().anyMatch(effect -> effect.cause() == old.message().number());
+                    && old.own()
+                            .equals(Ledger.before(trace, old.message())
+                                    .of(old.message().to())
+                                    .role)
+                    && DescriptionSearch.saysNumber(
+                            old.message().message(), old.own().era(), old.epoch())
+                    && trace.events().stream()
+                            .anyMatch(effect -> effect.cause() == old.message().number());
         }
-        return step instanceof Claim.OfOperation one ? isTrue(step, one.operation()) : new LockAuditor(auditor).isTrue(step);
+        return step instanceof Claim.OfOperation one
+                ? isTrue(step, one.operation())
+                : new LockAuditor(auditor).isTrue(step);
     }
 
     private boolean isTrue(Step step, Operation operation) {
@@ -64,14 +79,22 @@ final class StepAuditor {
         if (step instanceof Step.Acknowledged) {
             return returned && !operation.isRead();
         } else if (step instanceof Step.Completed done) {
-            return returned && done.server().equals(operation.servedBy()) && done.number() == number(operation);
+            return returned
+                    && done.server().equals(operation.servedBy())
+                    && done.number() == number(operation);
         } else if (step instanceof Step.Seen seen) {
-            return returned && operation.isRead() && isItem(seen.item()) && seen.sources().stream().allMatch(one -> gave(one, operation));
+            return returned
+                    && operation.isRead()
+                    && isItem(seen.item())
+                    && seen.sources().stream().allMatch(one -> gave(one, operation));
         } else if (step instanceof Step.Asked asked) {
             return asked.server() == null
                     ? asked.atNanos() == operation.invokedNanos()
-                    : isDuring(asked.atNanos(), operation) && trace.of(Sent.class)
-                            .anyMatch(sent -> sent.atNanos() == asked.atNanos() && sent.from().equals(operation.client()) && sent.to().equals(asked.server()));
+                    : isDuring(asked.atNanos(), operation)
+                            && trace.of(Sent.class)
+                                    .anyMatch(sent -> sent.atNanos() == asked.atNanos()
+                                            && sent.from().equals(operation.client())
+                                            && sent.to().equals(asked.server()));
         } else if (step instanceof Step.Answered answered) {
             return wasAnswered(answered, operation);
         } else if (step instanceof Step.ForeignMarker marker) {
@@ -79,7 +102,10 @@ final class StepAuditor {
         } else if (step instanceof Step.Belated belated) {
             return returned
                     && auditor.isInHistory(belated.newer())
-                    && belated.newer().command().key().equals(operation.command().key())
+                    && belated.newer()
+                            .command()
+                            .key()
+                            .equals(operation.command().key())
                     && belated.newer().version().precedes(operation.version())
                     && operation.invokedNanos() < belated.newer().invokedNanos();
         }
@@ -87,7 +113,9 @@ final class StepAuditor {
     }
 
     private int number(Operation operation) {
-        return operation.command() instanceof Command.Transaction ? TransactionNumbers.of(auditor.run).of(operation.id()) : 0;
+        return operation.command() instanceof Command.Transaction
+                ? TransactionNumbers.of(auditor.run).of(operation.id())
+                : 0;
     }
 
     /** The node still led, and had handled nothing that the later leader had sent as such, or that named its epoch. */
@@ -96,8 +124,10 @@ final class StepAuditor {
         Fact.Role later = (Fact.Role) election.fact();
         Fact.Role own = Ledger.after(trace, unaware.atNanos()).of(unaware.own().node()).role;
         Set<Long> news = trace.of(Sent.class)
-                .filter(sent -> sent.atNanos() >= election.atNanos() && sent.to().equals(unaware.own().node()))
-                .filter(sent -> sent.from().equals(election.node()) || DescriptionSearch.saysNumber(sent.message(), later.era(), later.epoch()))
+                .filter(sent -> sent.atNanos() >= election.atNanos()
+                        && sent.to().equals(unaware.own().node()))
+                .filter(sent -> sent.from().equals(election.node())
+                        || DescriptionSearch.saysNumber(sent.message(), later.era(), later.epoch()))
                 .map(Sent::id)
                 .collect(Collectors.toSet());
         return auditor.isInTrace(election)
@@ -108,17 +138,23 @@ final class StepAuditor {
                 && own.leads()
                 && later.leads()
                 && own.epoch() < later.epoch()
-                && trace.of(Delivered.class).noneMatch(one -> one.atNanos() < unaware.atNanos() && news.contains(one.id()));
+                && trace.of(Delivered.class)
+                        .noneMatch(one ->
+                                one.atNanos() < unaware.atNanos() && news.contains(one.id()));
     }
 
     private boolean wasAnswered(Step.Answered answered, Operation operation) {
         return answered.server().equals(operation.servedBy())
                 && isDuring(answered.atNanos(), operation)
                 && isItem(answered.item())
-                && (answered.served() == null || trace.of(Noted.class)
-                        .anyMatch(one -> one.atNanos() == answered.atNanos() && one.node().equals(answered.server()) && one.fact().equals(answered.served())))
+                && (answered.served() == null
+                        || trace.of(Noted.class)
+                                .anyMatch(one -> one.atNanos() == answered.atNanos()
+                                        && one.node().equals(answered.server())
+                                        && one.fact().equals(answered.served())))
                 && (answered.entry().epoch() == 0
-                        || (answered.entry().equals(operation.version()) && auditor.existed(answered.entry(), answered.atNanos())));
+                        || (answered.entry().equals(operation.version())
+                                && auditor.existed(answered.entry(), answered.atNanos())));
     }
 
     private boolean wasForeign(Step.ForeignMarker marker, Operation read) {
@@ -129,16 +165,24 @@ final class StepAuditor {
                 && source.client().equals(read.client())
                 && source.precedes(read)
                 && List.of(source.position(), source.version()).contains(marker.demanded())
-                && !trace.shards().of(read.command().key()).equals(trace.shards().of(source.command().key()))
-                && trace.of(Sent.class).anyMatch(sent -> isDuring(sent.atNanos(), read) && sent.from().equals(read.client())
-                        && sent.message() instanceof Request request && request.atLeast().equals(marker.demanded()));
+                && !trace.shards()
+                        .of(read.command().key())
+                        .equals(trace.shards().of(source.command().key()))
+                && trace.of(Sent.class)
+                        .anyMatch(sent -> isDuring(sent.atNanos(), read)
+                                && sent.from().equals(read.client())
+                                && sent.message() instanceof Request request
+                                && request.atLeast().equals(marker.demanded()));
     }
 
     /** Whether some client added, removed or saw the item that a sentence singles out. */
     private boolean isItem(@Nullable Value item) {
-        return item == null || auditor.run.history().operations().stream()
-                .anyMatch(one -> item.equals(Operations.addedItem(one.command())) || Value.items(one.value()).contains(item)
-                        || (one.command() instanceof Command.Remove remove && remove.item().equals(item)));
+        return item == null
+                || auditor.run.history().operations().stream()
+                        .anyMatch(one -> item.equals(Operations.addedItem(one.command()))
+                                || Value.items(one.value()).contains(item)
+                                || (one.command() instanceof Command.Remove remove
+                                        && remove.item().equals(item)));
     }
 
     private static boolean isDuring(long atNanos, Operation operation) {

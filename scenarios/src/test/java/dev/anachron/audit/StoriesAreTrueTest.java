@@ -1,20 +1,15 @@
 package dev.anachron.audit;
 
-import java.util.Optional;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.measure.Waits;
-import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.compat.Pair;
 import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Narrator;
-import dev.anachron.explain.Path;
 import dev.anachron.generated.Document;
 import dev.anachron.generated.ScenarioGenerator;
 import dev.anachron.library.Library;
@@ -34,12 +29,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -232,7 +227,6 @@ class StoriesAreTrueTest {
         }
     }
 
-    
     private void compare(String name, Judged judged, Finding finding) {
         Set<Integer> named = new TreeSet<>();
         for (Claim claim : judged.claims(finding)) {

@@ -1,41 +1,41 @@
 package dev.anachron.audit;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.anachron.picture.model.Drawing;
-import dev.anachron.check.Verdict.Evidence;
-import java.nio.file.Files;
-import dev.anachron.report.Judged;
-import dev.anachron.run.Judgement;
-import java.util.List;
-import dev.anachron.explain.Narrator;
-import dev.anachron.load.Overrides;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.anachron.scenario.Scenario;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.run.Simulated;
-import dev.anachron.engine.Simulation;
-import dev.anachron.picture.view.story.StoryDiagram;
-import org.junit.jupiter.api.Test;
-import dev.anachron.explain.TransactionStories;
-import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.engine.Run;
-import dev.anachron.load.Source;
+import dev.anachron.engine.Simulation;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Narrator;
+import dev.anachron.explain.TransactionStories;
 import dev.anachron.library.Library;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.view.story.StoryDiagram;
+import dev.anachron.report.Judged;
+import dev.anachron.run.Judgement;
+import dev.anachron.run.Simulated;
+import dev.anachron.scenario.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The stories of transactions are true, name their mechanism, and are drawn without overlaps. */
 @Tag("slow")
 class TransactionStoriesTest {
-private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/transactions");
+    private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit/transactions");
 
-@ParameterizedTest(name = "{0}")
-@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                 cross-deadlock           | on different nodes                   | T1 (a) waited at q & T2 (b) waited at p & T2 (b) was aborted & a gave up on T1
                 tx-short-locks           | released its read lock right after   | T1 (c2) began again, after 1 abort & T1 (c2) read a3=
                 clock-beyond-uncertainty | a clock that was 300 ms behind       | timestamp 0.806 s & respects real time
@@ -62,49 +62,77 @@ private static final Path CASES = Path.of("src/test/resources/dev/anachron/audit
                 blocked-coordinator      | the coordinator bern had crashed     | The vote of rome did not reach bern
                 long-fork                | T1 had no common snapshot            | T3 missed T4's write rome-y=1
                 """)
-void aStory(String name, String cause, String saidOnce) throws Exception {
-Judged judged = judged(name, 0, run -> run);
-List<Claim> story = judged.claims(judged.explained().get(0));
+    void aStory(String name, String cause, String saidOnce) throws Exception {
+        Judged judged = judged(name, 0, run -> run);
+        List<Claim> story = judged.claims(judged.explained().get(0));
 
-assertThat(new Narrator(judged.dossier()).cause(story).orElseThrow()).contains(cause);
-String told = audited(judged, story);
-assertThat(saidOnce.split(" & ")).allSatisfy(words -> assertThat(told).containsOnlyOnce(words));
-}
+        assertThat(new Narrator(judged.dossier()).cause(story).orElseThrow()).contains(cause);
+        String told = audited(judged, story);
+        assertThat(saidOnce.split(" & "))
+                .allSatisfy(words -> assertThat(told).containsOnlyOnce(words));
+    }
 
-@Test
-void aVariantInWhichAllHeldShowsWhatKeptThePromise() throws Exception {
-Judged judged = judged("write-skew", 1, run -> run);
+    @Test
+    void aVariantInWhichAllHeldShowsWhatKeptThePromise() throws Exception {
+        Judged judged = judged("write-skew", 1, run -> run);
 
-assertThat(audited(judged, TransactionStories.ofScript(judged.dossier()))).contains("found a deadlock", "found 1, and skipped the rest");
-}
+        assertThat(audited(judged, TransactionStories.ofScript(judged.dossier())))
+                .contains("found a deadlock", "found 1, and skipped the rest");
+    }
 
-@Test
-void withoutAJournalTheFactsAreTold() throws Exception {
-Judged judged = judged("read-skew", 0, TransactionStoriesTest::withoutJournal);
+    @Test
+    void withoutAJournalTheFactsAreTold() throws Exception {
+        Judged judged = judged("read-skew", 0, TransactionStoriesTest::withoutJournal);
 
-assertThat(audited(judged, judged.claims(judged.explained().get(0)))).contains("T1 (eve) read b=110.");
-}
+        assertThat(audited(judged, judged.claims(judged.explained().get(0))))
+                .contains("T1 (eve) read b=110.");
+    }
 
-/** As the protocol of a user would leave it. */
-private static Run withoutJournal(Run run) {
-return new Run(run.seed(), run.simulatedNanos(), run.events(), run.history(), run.trace().withJournal(List.of()), run.messages(), run.faults(), run.draws(), run.states());
-}
+    /** As the protocol of a user would leave it. */
+    private static Run withoutJournal(Run run) {
+        return new Run(
+                run.seed(),
+                run.simulatedNanos(),
+                run.events(),
+                run.history(),
+                run.trace().withJournal(List.of()),
+                run.messages(),
+                run.faults(),
+                run.draws(),
+                run.states());
+    }
 
-private static String audited(Judged judged, List<Claim> story) {
-assertThat(story).allMatch(new Auditor(judged.dossier())::isTrue).isSortedAccordingTo(Comparator.comparingLong(Claim::atNanos));
-StoryDiagram diagram = StoryDiagram.of(judged, story).orElseThrow();
-assertThat(diagram.wide().height()).isLessThan(385);
-for (Drawing drawing : List.of(diagram.wide(), diagram.narrow())) {
-assertThat(drawing.omitted()).isEmpty();
-assertThat(drawing.texts()).allMatch(text -> drawing.texts().stream().filter(other -> other.box().overlaps(text.box())).count() == 1);
-}
-return new Narrator(judged.dossier()).sentences(story).stream().map(Evidence::text).collect(Collectors.joining("\n"));
-}
+    private static String audited(Judged judged, List<Claim> story) {
+        assertThat(story)
+                .allMatch(new Auditor(judged.dossier())::isTrue)
+                .isSortedAccordingTo(Comparator.comparingLong(Claim::atNanos));
+        StoryDiagram diagram = StoryDiagram.of(judged, story).orElseThrow();
+        assertThat(diagram.wide().height()).isLessThan(385);
+        for (Drawing drawing : List.of(diagram.wide(), diagram.narrow())) {
+            assertThat(drawing.omitted()).isEmpty();
+            assertThat(drawing.texts())
+                    .allMatch(text -> drawing.texts().stream()
+                                    .filter(other -> other.box().overlaps(text.box()))
+                                    .count()
+                            == 1);
+        }
+        return new Narrator(judged.dossier())
+                .sentences(story).stream().map(Evidence::text).collect(Collectors.joining("\n"));
+    }
 
-private static Judged judged(String name, int number, UnaryOperator<Run> change) throws Exception {
-Path file = CASES.resolve(name + ".yaml");
-Scenario scenario = ScenarioLoader.load(Files.exists(file) ? new Source(name, Files.readString(file)) : new Library().find(name), Overrides.NONE).scenario();
-Scenario.Variant variant = scenario.variants().get(number);
-return Judgement.within(10_000, new Simulated(variant, change.apply(Simulation.run(variant.setup(), scenario.seed()))));
-}
+    private static Judged judged(String name, int number, UnaryOperator<Run> change)
+            throws Exception {
+        Path file = CASES.resolve(name + ".yaml");
+        Scenario scenario = ScenarioLoader.load(
+                        Files.exists(file)
+                                ? new Source(name, Files.readString(file))
+                                : new Library().find(name),
+                        Overrides.NONE)
+                .scenario();
+        Scenario.Variant variant = scenario.variants().get(number);
+        return Judgement.within(
+                10_000,
+                new Simulated(
+                        variant, change.apply(Simulation.run(variant.setup(), scenario.seed()))));
+    }
 }

@@ -1,27 +1,27 @@
 package dev.anachron.audit;
 
-import java.util.stream.Collectors;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.spi.Fact;
-import dev.anachron.explain.HeldVersion;
-import java.util.List;
-import java.util.stream.LongStream;
+import dev.anachron.audit.Ledger.Book;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.history.Operation;
-import java.util.Optional;
-import dev.anachron.trace.TraceEvent.Sent;
-import java.util.Set;
-import java.util.stream.Stream;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-
 import dev.anachron.explain.Copy;
+import dev.anachron.explain.HeldVersion;
 import dev.anachron.explain.Stamp;
-import dev.anachron.audit.Ledger.Book;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Stored.Holding;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Checks the claims about timestamps and quorums. */
 record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
@@ -33,9 +33,12 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
         } else if (claim instanceof Copy.Outnumbered lost) {
             return isOutnumbered(lost, then);
         } else if (claim instanceof Copy.KeptLast kept) {
-            return isGiven(kept.first()) && isGiven(kept.last())
-                    && stores(kept.node(), kept.first().version(), Holding.TAKEN).anyMatch(nanos -> nanos <= kept.atNanos())
-                    && stores(kept.node(), kept.last().version(), Holding.TAKEN).anyMatch(nanos -> nanos == kept.atNanos())
+            return isGiven(kept.first())
+                    && isGiven(kept.last())
+                    && stores(kept.node(), kept.first().version(), Holding.TAKEN)
+                            .anyMatch(nanos -> nanos <= kept.atNanos())
+                    && stores(kept.node(), kept.last().version(), Holding.TAKEN)
+                            .anyMatch(nanos -> nanos == kept.atNanos())
                     && !then.of(kept.node()).versions.contains(kept.first().version());
         } else if (claim instanceof Copy.Confirmed confirmed) {
             return isConfirmed(confirmed, then);
@@ -44,8 +47,10 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
         } else if (claim instanceof Copy.HintDiscarded discarded) {
             Version version = discarded.write().version();
             return writes(version).anyMatch(discarded.write()::equals)
-                    && stores(discarded.node(), version, Holding.DISCARDED).anyMatch(nanos -> nanos == discarded.atNanos())
-                    && then.nodes().stream().noneMatch(node -> then.of(node).merged.contains(version));
+                    && stores(discarded.node(), version, Holding.DISCARDED)
+                            .anyMatch(nanos -> nanos == discarded.atNanos())
+                    && then.nodes().stream()
+                            .noneMatch(node -> then.of(node).merged.contains(version));
         }
         throw new AssertionError("no check for " + claim.getClass());
     }
@@ -55,26 +60,41 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
     }
 
     private Stream<Fact.Written> writes(Version version) {
-        return holdings.facts(Fact.Written.class).map(noted -> (Fact.Written) noted.fact()).filter(one -> one.version().equals(version));
+        return holdings.facts(Fact.Written.class)
+                .map(noted -> (Fact.Written) noted.fact())
+                .filter(one -> one.version().equals(version));
     }
 
     private LongStream stores(NodeId node, Version version, Holding holding) {
         return trace.of(Noted.class)
-                .filter(noted -> noted.node().equals(node) && noted.fact() instanceof Fact.Stored stored
-                        && stored.version().equals(version) && stored.holding() == holding)
+                .filter(noted -> noted.node().equals(node)
+                        && noted.fact() instanceof Fact.Stored stored
+                        && stored.version().equals(version)
+                        && stored.holding() == holding)
                 .mapToLong(Noted::atNanos);
     }
 
     private boolean isGiven(Stamp stamp) {
-        boolean noted = trace.of(Noted.class).anyMatch(one -> one.atNanos() == stamp.atNanos() && one.node().equals(stamp.node())
-                && one.fact() instanceof Fact.Written written
-                && written.equals(new Fact.Written(stamp.version(), stamp.client(), stamp.command(), stamp.value(), written.madeOf())));
+        boolean noted = trace.of(Noted.class)
+                .anyMatch(one -> one.atNanos() == stamp.atNanos()
+                        && one.node().equals(stamp.node())
+                        && one.fact() instanceof Fact.Written written
+                        && written.equals(new Fact.Written(
+                                stamp.version(),
+                                stamp.client(),
+                                stamp.command(),
+                                stamp.value(),
+                                written.madeOf())));
         List<Operation> requests = operations()
-                .filter(one -> one.client().equals(stamp.client()) && one.command().equals(stamp.command()) && one.invokedNanos() <= stamp.atNanos())
+                .filter(one -> one.client().equals(stamp.client())
+                        && one.command().equals(stamp.command())
+                        && one.invokedNanos() <= stamp.atNanos())
                 .toList();
         boolean answered = writes(stamp.version()).findAny().isEmpty()
-                && requests.stream().anyMatch(one -> one.version().equals(stamp.version()) && stamp.node().equals(one.servedBy())
-                        && stamp.atNanos() <= one.returnedNanos());
+                && requests.stream()
+                        .anyMatch(one -> one.version().equals(stamp.version())
+                                && stamp.node().equals(one.servedBy())
+                                && stamp.atNanos() <= one.returnedNanos());
         return (noted || answered)
                 && stamp.errorNanos() == holdings.clockErrorNanos(stamp.node(), stamp.atNanos())
                 && (!stamp.byClock() || isReading(stamp));
@@ -87,80 +107,136 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
                 .mapToLong(Delivered::atNanos)
                 .max()
                 .orElse(0);
-        long slackNanos = stamp.unitNanos() + trace.of(TraceEvent.ClockChanged.class)
-                .mapToLong(TraceEvent.ClockChanged::uncertaintyNanos).max().orElse(0);
+        long slackNanos = stamp.unitNanos()
+                + trace.of(TraceEvent.ClockChanged.class)
+                        .mapToLong(TraceEvent.ClockChanged::uncertaintyNanos)
+                        .max()
+                        .orElse(0);
         long shownNanos = stamp.atNanos() + stamp.errorNanos();
         long stampNanos = stamp.version().position() * stamp.unitNanos();
-        return stamp.isTime() && stampNanos <= shownNanos + slackNanos
-                && stampNanos + slackNanos >= Math.min(shownNanos, inputNanos + holdings.clockErrorNanos(stamp.node(), inputNanos));
+        return stamp.isTime()
+                && stampNanos <= shownNanos + slackNanos
+                && stampNanos + slackNanos
+                        >= Math.min(
+                                shownNanos,
+                                inputNanos + holdings.clockErrorNanos(stamp.node(), inputNanos));
     }
 
     private boolean isOutnumbered(Copy.Outnumbered lost, Ledger then) {
         Stamp winner = lost.winner();
         Stamp loser = lost.loser();
-        return isGiven(winner) && isGiven(loser) && !winner.equals(loser)
+        return isGiven(winner)
+                && isGiven(loser)
+                && !winner.equals(loser)
                 && winner.command().key().equals(loser.command().key())
                 && winner.version().position() >= loser.version().position()
                 && Math.max(winner.atNanos(), loser.atNanos()) <= lost.atNanos()
-                && operations().anyMatch(one -> one.invokedNanos() == lost.atNanos() || one.returnedNanos() == lost.atNanos())
-                && lost.nodes().stream().allMatch(node -> then.of(node).held().anyMatch(winner.version()::equals)
-                        && then.of(node).held().noneMatch(loser.version()::equals));
+                && operations()
+                        .anyMatch(one -> one.invokedNanos() == lost.atNanos()
+                                || one.returnedNanos() == lost.atNanos())
+                && lost.nodes().stream()
+                        .allMatch(node -> then.of(node).held().anyMatch(winner.version()::equals)
+                                && then.of(node).held().noneMatch(loser.version()::equals));
     }
 
     private boolean isConfirmed(Copy.Confirmed confirmed, Ledger then) {
         Version version = confirmed.write().version();
         NodeId node = confirmed.node();
-        Optional<Noted> made = trace.of(Noted.class).filter(noted -> noted.node().equals(node) && noted.fact().equals(confirmed.write())).findFirst();
+        Optional<Noted> made = trace.of(Noted.class)
+                .filter(noted ->
+                        noted.node().equals(node) && noted.fact().equals(confirmed.write()))
+                .findFirst();
         Optional<Noted> acknowledged = trace.of(Noted.class)
-                .filter(noted -> noted.atNanos() == confirmed.atNanos() && noted.node().equals(node) && noted.fact().equals(new Fact.Acknowledged(version)))
+                .filter(noted -> noted.atNanos() == confirmed.atNanos()
+                        && noted.node().equals(node)
+                        && noted.fact().equals(new Fact.Acknowledged(version)))
                 .findFirst();
         if (made.isEmpty() || acknowledged.isEmpty()) {
             return false;
         }
         List<Delivered> handled = trace.events().stream()
                 .takeWhile(event -> !event.equals(acknowledged.get()))
-                .flatMap(event -> event instanceof Delivered got && got.to().equals(node) && got.atNanos() >= made.get().atNanos()
-                        ? Stream.of(got) : Stream.empty())
+                .flatMap(event -> event instanceof Delivered got
+                                && got.to().equals(node)
+                                && got.atNanos() >= made.get().atNanos()
+                        ? Stream.of(got)
+                        : Stream.empty())
                 .toList();
         // A node whose handler stored the version and replied in time must be listed.
         Set<Integer> storing = holdings.facts(Fact.Stored.class)
                 .filter(noted -> ((Fact.Stored) noted.fact()).version().equals(version))
                 .map(Noted::cause)
                 .collect(Collectors.toSet());
-        Set<Long> replies = trace.of(Sent.class).filter(sent -> sent.cause() != TraceEvent.NO_INPUT && storing.contains(sent.cause()))
-                .map(Sent::id).collect(Collectors.toSet());
+        Set<Long> replies = trace.of(Sent.class)
+                .filter(sent ->
+                        sent.cause() != TraceEvent.NO_INPUT && storing.contains(sent.cause()))
+                .map(Sent::id)
+                .collect(Collectors.toSet());
         return !confirmed.replicas().isEmpty()
-                && handled.stream().filter(got -> replies.contains(got.id()) && got.number() == acknowledged.get().cause())
+                && handled.stream()
+                        .filter(got -> replies.contains(got.id())
+                                && got.number() == acknowledged.get().cause())
                         .allMatch(got -> confirmed.replicas().contains(got.from()))
                 && confirmed.replicas().containsAll(confirmed.hints())
-                && confirmed.replicas().stream().allMatch(replica ->
-                        (replica.equals(node) || handled.stream().anyMatch(got -> got.from().equals(replica)))
+                && confirmed.replicas().stream()
+                        .allMatch(replica -> (replica.equals(node)
+                                        || handled.stream()
+                                                .anyMatch(got -> got.from().equals(replica)))
                                 && (confirmed.hints().contains(replica)
-                                        ? stores(replica, version, Holding.HINTED).anyMatch(nanos -> nanos <= confirmed.atNanos())
-                                        : then.of(replica).held().anyMatch(held -> held.equals(version) || mayCover(held, version))))
-                && areOthers(confirmed.others(), confirmed.replicas(), version, confirmed.write().command().key(), then);
+                                        ? stores(replica, version, Holding.HINTED)
+                                                .anyMatch(nanos -> nanos <= confirmed.atNanos())
+                                        : then.of(replica)
+                                                .held()
+                                                .anyMatch(held -> held.equals(version)
+                                                        || mayCover(held, version))))
+                && areOthers(
+                        confirmed.others(),
+                        confirmed.replicas(),
+                        version,
+                        confirmed.write().command().key(),
+                        then);
     }
 
     private boolean isHeard(Copy.Heard heard, Ledger then) {
         Operation read = heard.operation();
         Version version = heard.change().version();
-        List<Fact.Served.Heard> answers = heard.replicas().stream().map(held -> new Fact.Served.Heard(held.node(), held.version())).toList();
+        List<Fact.Served.Heard> answers = heard.replicas().stream()
+                .map(held -> new Fact.Served.Heard(held.node(), held.version()))
+                .toList();
         return holdings.exists(heard.change(), auditor)
-                && read.invokedNanos() <= heard.atNanos() && heard.atNanos() <= read.returnedNanos()
-                && trace.of(Noted.class).anyMatch(noted -> noted.atNanos() == heard.atNanos() && noted.node().equals(heard.node())
-                        && noted.fact() instanceof Fact.Served served && served.client().equals(read.client()) && served.heard().equals(answers))
+                && read.invokedNanos() <= heard.atNanos()
+                && heard.atNanos() <= read.returnedNanos()
+                && trace.of(Noted.class)
+                        .anyMatch(noted -> noted.atNanos() == heard.atNanos()
+                                && noted.node().equals(heard.node())
+                                && noted.fact() instanceof Fact.Served served
+                                && served.client().equals(read.client())
+                                && served.heard().equals(answers))
                 && heard.replicas().stream().allMatch(held -> isDescribed(held, version))
-                && areOthers(heard.others(), HeldVersion.nodes(heard.replicas()), version, read.command().key(), then);
+                && areOthers(
+                        heard.others(),
+                        HeldVersion.nodes(heard.replicas()),
+                        version,
+                        read.command().key(),
+                        then);
     }
 
-    private boolean areOthers(List<HeldVersion> others, List<NodeId> counted, Version change, String key, Ledger then) {
+    private boolean areOthers(
+            List<HeldVersion> others,
+            List<NodeId> counted,
+            Version change,
+            String key,
+            Ledger then) {
         return others.stream().allMatch(other -> {
             Book book = then.of(other.node());
             Version newest = book.held()
-                    .filter(held -> book.commands.get(held) != null && book.commands.get(held).key().equals(key))
+                    .filter(held -> book.commands.get(held) != null
+                            && book.commands.get(held).key().equals(key))
                     .reduce(Version.NONE, Version::max);
-            return !counted.contains(other.node()) && auditor.run.shard().nodes().contains(other.node())
-                    && newest.equals(other.version()) && isDescribed(other, change);
+            return !counted.contains(other.node())
+                    && auditor.run.shard().nodes().contains(other.node())
+                    && newest.equals(other.version())
+                    && isDescribed(other, change);
         });
     }
 
@@ -169,14 +245,19 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
         if (held.version().equals(Version.NONE)) {
             return held.value().equals(Value.NIL) && !held.current();
         }
-        boolean includes = held.version().equals(change) || holdings.isMadeOf(held.version(), change);
+        boolean includes =
+                held.version().equals(change) || holdings.isMadeOf(held.version(), change);
         return writes(held.version()).anyMatch(write -> write.value().equals(held.value()))
-                && (held.current() ? includes || mayCover(held.version(), change) : !includes || writes(change).count() > 1);
+                && (held.current()
+                        ? includes || mayCover(held.version(), change)
+                        : !includes || writes(change).count() > 1);
     }
 
     /** A version overwrote another one only if it has the greater number, or was made later. */
     private boolean mayCover(Version held, Version change) {
-        List<Version> made = holdings.facts(Fact.Written.class).map(noted -> ((Fact.Written) noted.fact()).version()).toList();
+        List<Version> made = holdings.facts(Fact.Written.class)
+                .map(noted -> ((Fact.Written) noted.fact()).version())
+                .toList();
         return held.compareTo(change) > 0 || made.lastIndexOf(held) > made.indexOf(change);
     }
 }

@@ -90,7 +90,8 @@ final class Agreement {
         if (back) { // which no measure counts
             expect(
                     // Only lanes, which have captions, count the errors of the whole run.
-                    variant.glance().captions().isEmpty() || variant.glance().wide().contains(mark.brief()),
+                    variant.glance().captions().isEmpty()
+                            || variant.glance().wide().contains(mark.brief()),
                     name + "is marked " + mark.text() + ", which its picture does not say");
         } else if (COUNT.matcher(mark.value()).matches()) {
             expect(

@@ -1,7 +1,5 @@
 package dev.anachron.cli;
 
-import org.junit.jupiter.params.provider.ValueSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a reader sees of a page before scrolling: the question, the answer, and the moments that explain it. */
 @Tag("long-16")
@@ -58,8 +57,10 @@ class FirstScreenTest {
         String page = page(scenario);
         Path result = folder.resolve("result");
 
-        assertThat(page.substring(page.indexOf("<header"), page.indexOf("<nav"))).contains("class=\"diagram wide\"");
-        assertThat(Ran.of("report", result.toString(), "--charts", "why").code()).isZero();
+        assertThat(page.substring(page.indexOf("<header"), page.indexOf("<nav")))
+                .contains("class=\"diagram wide\"");
+        assertThat(Ran.of("report", result.toString(), "--charts", "why").code())
+                .isZero();
         assertThat(result.resolve("charts/why.png")).exists();
     }
 
@@ -74,12 +75,10 @@ class FirstScreenTest {
         String page = page("quorum-overlap");
         String screen = page.substring(page.indexOf("<header"), page.indexOf("<nav"));
         assertThat(screen)
-                
                 .contains(
                         "A quorum is a group of nodes",
                         "With ABD, a replica",
                         "N is the number of copies");
-        
     }
 
     private String page(String scenario) throws IOException {

@@ -1,39 +1,36 @@
 package dev.anachron.cli;
 
-import dev.anachron.picture.view.summary.SummaryPicture;
-
-import java.util.Comparator;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.anachron.load.InvalidScenarioException;
-import java.util.List;
-import java.util.Objects;
-import dev.anachron.picture.view.summary.Paints;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.picture.render.Svg;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.anachron.store.TraceStores;
-import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.page.FirstPicture;
+import dev.anachron.page.PageView;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Text;
+import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.view.summary.Paints;
+import dev.anachron.picture.view.summary.SummaryPicture;
+import dev.anachron.run.Progress;
+import dev.anachron.run.Runs;
+import dev.anachron.store.TraceStores;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
-
-import dev.anachron.page.PageView;
-import dev.anachron.page.FirstPicture;
-import dev.anachron.picture.model.Drawing;
-import dev.anachron.picture.model.Text;
-import dev.anachron.picture.model.Mark;
-import dev.anachron.load.Source;
-import dev.anachron.load.Overrides;
-import dev.anachron.run.Runs;
-import dev.anachron.run.Progress;
-
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The lanes of the first screen show the claims of the story. */
 class LanesTest {
@@ -55,18 +52,23 @@ class LanesTest {
 
     @Test
     void theLaneOfTheLateNodeIsFilledAndABystanderHasNone() throws Exception {
-        assertThat(picture(source("geo-ryw")).texts()).extracting(Text::words).contains("lacks \"hello\"").doesNotContain("eu");
+        assertThat(picture(source("geo-ryw")).texts())
+                .extracting(Text::words)
+                .contains("lacks \"hello\"")
+                .doesNotContain("eu");
     }
 
     @Test
     void aClientThatReachesAllIsBesideTheNodeThatItAsks() throws Exception {
-        assertThat(names(picture(source("cut-follower")))).containsSubsequence("bob", "n9", "network cut", "n1", "ann");
+        assertThat(names(picture(source("cut-follower"))))
+                .containsSubsequence("bob", "n9", "network cut", "n1", "ann");
     }
 
     @Tag("slow")
     @Test
     void theClientOfTheMajorityIsOnItsSide() throws Exception {
-        assertThat(names(picture(source("cap-partition")))).containsSubsequence("outside", "n4", "n5", "n1", "n2", "n3", "inside");
+        assertThat(names(picture(source("cap-partition"))))
+                .containsSubsequence("outside", "n4", "n5", "n1", "n2", "n3", "inside");
     }
 
     @Test
@@ -80,7 +82,9 @@ class LanesTest {
 
     @Test
     void noCutIsDrawnAcrossHealthyLinks() throws Exception {
-        assertThat(names(picture(source("cut-link")))).contains("n1", "n2", "n3").doesNotContain("network cut");
+        assertThat(names(picture(source("cut-link"))))
+                .contains("n1", "n2", "n3")
+                .doesNotContain("network cut");
     }
 
     @Test
@@ -90,16 +94,22 @@ class LanesTest {
         String slide = Svg.file(FirstPicture.slide(page).drawing(), "why");
 
         for (Mark mark : picture.marks()) {
-            assertThat(Paints.of(picture.with(List.of(mark), List.of())).marks()).as("%s", mark).isNotEmpty();
+            assertThat(Paints.of(picture.with(List.of(mark), List.of())).marks())
+                    .as("%s", mark)
+                    .isNotEmpty();
         }
-        assertThat(slide).contains(">copy of 2 is lost<", ">old!<").doesNotContain("var(", "class=\"b");
+        assertThat(slide)
+                .contains(">copy of 2 is lost<", ">old!<")
+                .doesNotContain("var(", "class=\"b");
         assertThat(LabelJudge.problems("slide", slide)).isEmpty();
     }
 
     @Tag("slow")
     @Test
     void aStoredResultGivesTheSameSlide(@TempDir Path folder) throws IOException {
-        String file = Files.writeString(folder.resolve("geo-ryw.yaml"), source("geo-ryw").text()).toString();
+        String file = Files.writeString(
+                        folder.resolve("geo-ryw.yaml"), source("geo-ryw").text())
+                .toString();
         Path result = folder.resolve("result");
         Path slide = result.resolve("charts/why.png");
         Ran.of("run", file, "--charts", "why", "--out", result.toString());
@@ -129,13 +139,19 @@ class LanesTest {
     private static PageView page(Source source) throws InvalidScenarioException, IOException {
         try (TraceStores stores = TraceStores.temporary()) {
             return PageView.of(
-                    Runs.shown(Runs.report(ScenarioLoader.load(source, Overrides.NONE).scenario(), Runs.Simulator.keeping(stores), Progress.NONE, UnaryOperator.identity(), new Runs.Maker("0.1.0", "anachron run"))),
+                    Runs.shown(Runs.report(
+                            ScenarioLoader.load(source, Overrides.NONE).scenario(),
+                            Runs.Simulator.keeping(stores),
+                            Progress.NONE,
+                            UnaryOperator.identity(),
+                            new Runs.Maker("0.1.0", "anachron run"))),
                     film -> "");
         }
     }
 
     private static Source source(String name) throws IOException {
-        try (InputStream in = Objects.requireNonNull(LanesTest.class.getResourceAsStream("lanes/" + name + ".yaml"))) {
+        try (InputStream in = Objects.requireNonNull(
+                LanesTest.class.getResourceAsStream("lanes/" + name + ".yaml"))) {
             return new Source(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
     }

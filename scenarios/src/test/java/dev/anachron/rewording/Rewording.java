@@ -57,7 +57,7 @@ public final class Rewording {
                         trace.aftermath(),
                         trace.reasons(),
                         trace.log(),
-trace.journal()),
+                        trace.journal()),
                 run.messages(),
                 run.faults().stream().map(Rewording::report).toList(),
                 run.draws(),
@@ -91,7 +91,8 @@ trace.journal()),
                 old.links(),
                 old.number(),
                 old.planned(),
-                old.type(), words(old.label()));
+                old.type(),
+                words(old.label()));
     }
 
     /** Other words for roles, and other names for a protocol's own fields. */
@@ -156,7 +157,8 @@ trace.journal()),
     }
 
     private static FaultDescription description(FaultDescription old) {
-        return new FaultDescription(old.type(), old.parties(), words(old.sentence()), old.lies(), words(old.label()));
+        return new FaultDescription(
+                old.type(), old.parties(), words(old.sentence()), old.lies(), words(old.label()));
     }
 
     /** Requests and responses belong to no protocol, and code knows them by their classes. */

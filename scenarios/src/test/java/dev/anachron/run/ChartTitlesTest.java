@@ -1,34 +1,39 @@
 package dev.anachron.run;
 
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anachron.engine.Simulation;
+import dev.anachron.library.Library;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.chart.latency.LatencyChart;
 import dev.anachron.picture.view.chart.latency.LatencyComparison;
-import java.util.Objects;
-import dev.anachron.load.Overrides;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Scenario;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.engine.Simulation;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.anachron.load.Source;
-import dev.anachron.library.Library;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Titles are about the subject of the scenario, and faults are labelled in words. */
 class ChartTitlesTest {
     private static Report report(Source source) throws Exception {
         Scenario scenario = ScenarioLoader.load(source, Overrides.NONE).scenario();
-        return Runs.compose(scenario, Judgement.check(Runs.simulate(scenario, Simulation::run, Progress.NONE)), new Runs.Maker("0", "run"));
+        return Runs.compose(
+                scenario,
+                Judgement.check(Runs.simulate(scenario, Simulation::run, Progress.NONE)),
+                new Runs.Maker("0", "run"));
     }
 
     private static Report report(String name) throws Exception {
         try (InputStream in = ChartTitlesTest.class.getResourceAsStream("/charts/" + name)) {
-            return report(new Source(name, new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)));
+            return report(new Source(
+                    name,
+                    new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)));
         }
     }
 
@@ -53,23 +58,31 @@ class ChartTitlesTest {
 
         assertThat(new LatencyComparison().draw(report).map(Figure::title))
                 .contains("The write p99 is 94.7 ms in write-all and 18.7 ms in majority");
-        assertThat(latency(report).bands()).extracting(Figure.Band::label).containsExactly("Messages to n3 delayed by 80 ms");
+        assertThat(latency(report).bands())
+                .extracting(Figure.Band::label)
+                .containsExactly("Messages to n3 delayed by 80 ms");
     }
 
     @Test
     void anOutageIsTheTitleAndItsDetailsAreInTheCaption() throws Exception {
         Figure figure = latency(report("two-of-five.yaml"));
 
-        assertThat(figure.title()).isEqualTo("c1 got no answer for 3.21 s when 3 of 5 nodes were down");
-        assertThat(figure.subtitle()).isEqualTo("Latency over time · base. 75 reads and 83 writes, of which 3 timed out.");
-        assertThat(figure.caption("Marks.")).startsWith("Waiting clients never sent").endsWith(". Marks.");
+        assertThat(figure.title())
+                .isEqualTo("c1 got no answer for 3.21 s when 3 of 5 nodes were down");
+        assertThat(figure.subtitle())
+                .isEqualTo(
+                        "Latency over time · base. 75 reads and 83 writes, of which 3 timed out.");
+        assertThat(figure.caption("Marks."))
+                .startsWith("Waiting clients never sent")
+                .endsWith(". Marks.");
     }
 
     @Test
     void aSlowStartIsATitleOnlyIfItWaitsForTheEndOfAFault() throws Exception {
         assertThat(latency(report(new Library().find("monotonic-reads"))).title())
                 .isEqualTo("The median read took 4.51 ms, the median write 8.81 ms");
-        assertThat(latency(report(raft("6s", "{ at: 0s, for: 1200ms, crash: [n1, n2] }"))).title())
+        assertThat(latency(report(raft("6s", "{ at: 0s, for: 1200ms, crash: [n1, n2] }")))
+                        .title())
                 .endsWith("when 2 of 3 nodes were down");
     }
 
@@ -92,8 +105,14 @@ class ChartTitlesTest {
             slow: { on: n2, times: 4 }                 | slowdown of n2 by a factor of 4
             """)
     void aFaultIsLabelledInWords(String fault, String label) throws Exception {
-        Scenario scenario = ScenarioLoader.load(raft("2s", "{ at: 1s, " + fault + " }"), Overrides.NONE).scenario();
+        Scenario scenario = ScenarioLoader.load(
+                        raft("2s", "{ at: 1s, " + fault + " }"), Overrides.NONE)
+                .scenario();
 
-        assertThat(Simulation.run(scenario.variants().get(0).setup(), 1).faults().get(0).label()).isEqualTo(label);
+        assertThat(Simulation.run(scenario.variants().get(0).setup(), 1)
+                        .faults()
+                        .get(0)
+                        .label())
+                .isEqualTo(label);
     }
 }

@@ -1,29 +1,28 @@
 package dev.anachron.run;
 
-import org.jspecify.annotations.Nullable;
-import dev.anachron.page.ReportSummary;
-
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.anachron.load.knob.Knob;
-import java.util.List;
-import dev.anachron.load.Overrides;
-import dev.anachron.page.PageView;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.anachron.load.ScenarioLoader;
-import dev.anachron.engine.Simulation;
-import org.junit.jupiter.api.Test;
-import dev.anachron.browser.Workbench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.browser.Request;
-import dev.anachron.page.Distinction;
+import dev.anachron.browser.Workbench;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.scenario.Scenario;
+import dev.anachron.load.knob.Knob;
+import dev.anachron.page.Distinction;
+import dev.anachron.page.PageView;
+import dev.anachron.page.ReportSummary;
 import dev.anachron.report.Report;
+import dev.anachron.scenario.Scenario;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The first screen of a scenario without an author's text says what happened and why, in words. */
 @Tag("slow")
@@ -42,8 +41,11 @@ class DerivedAnswersTest {
             two-of-five | expect={}                      | .*no answer for 3.2.*, because .*majority.*
             two-of-five | expect={ linearizable: holds } | The store answered like a single copy, despite .*no answer for 3.2.*
             """)
-    void theAnswerNamesTheCauseInTwoSentences(String name, @Nullable String set, String pattern) throws Exception {
-        String answer = new ReportSummary(set == null ? report(name) : report(name, set)).answer().text();
+    void theAnswerNamesTheCauseInTwoSentences(String name, @Nullable String set, String pattern)
+            throws Exception {
+        String answer = new ReportSummary(set == null ? report(name) : report(name, set))
+                .answer()
+                .text();
 
         assertThat(answer).matches(pattern);
         assertThat(answer.split("\\. ", -1)).hasSizeLessThanOrEqualTo(2);
@@ -59,24 +61,34 @@ class DerivedAnswersTest {
     void bothCardsNameWhatDiffers(String change, String base, String variant) throws Exception {
         Report report = report("deadlock", "variants.other={ " + change + " }");
 
-        assertThat(report.variants()).extracting(one -> Distinction.of(one, report).text()).containsExactly(base, variant);
+        assertThat(report.variants())
+                .extracting(one -> Distinction.of(one, report).text())
+                .containsExactly(base, variant);
     }
 
     @Test
     void anExpectedNumberIsNoFailure() throws Exception {
         assertThat(page("deadlock"))
-                .contains("<h3>What happened</h3>", "1 attempt at a transaction was aborted.", "aborted attempts: at least 1")
+                .contains(
+                        "<h3>What happened</h3>",
+                        "1 attempt at a transaction was aborted.",
+                        "aborted attempts: at least 1")
                 .doesNotContain("Why it broke", "aborts &lt; 1", "(aborts)");
     }
 
     @Test
     void captionsStayWordsAfterAKnob() throws Exception {
-        assertThat(page("skewed-lww", "network.latency=6ms")).contains("With exact clocks.").doesNotContain("With cluster.");
+        assertThat(page("skewed-lww", "network.latency=6ms"))
+                .contains("With exact clocks.")
+                .doesNotContain("With cluster.");
     }
 
     @Test
     void thePictureIsOfTheVariantThatTheAnswerTells() throws Exception {
-        PageView page = PageView.of(report("geo-ryw", "expect={ latency.write.p50: '< 9s' }", "variants.sync={ cluster.settings.replication: sync }"));
+        PageView page = PageView.of(report(
+                "geo-ryw",
+                "expect={ latency.write.p50: '< 9s' }",
+                "variants.sync={ cluster.settings.replication: sync }"));
 
         assertThat(page.answer()).startsWith("With sync replication, ");
         assertThat(page.shown().row().name()).isEqualTo("sync");
@@ -99,7 +111,10 @@ class DerivedAnswersTest {
     }
 
     private static Report report(String name, String... sets) throws Exception {
-        Scenario scenario = ScenarioLoader.load(source(name), new Overrides(List.of(sets), null, List.of())).scenario();
-        return Runs.report(scenario, Simulation::run, Progress.NONE, judged -> judged, new Runs.Maker("", ""));
+        Scenario scenario = ScenarioLoader.load(
+                        source(name), new Overrides(List.of(sets), null, List.of()))
+                .scenario();
+        return Runs.report(
+                scenario, Simulation::run, Progress.NONE, judged -> judged, new Runs.Maker("", ""));
     }
 }

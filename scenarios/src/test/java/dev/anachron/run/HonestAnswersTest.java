@@ -54,7 +54,8 @@ class HonestAnswersTest {
     @Test
     void aKeptPromiseDoesNotHideGraveHarm() throws Exception {
         assertThat(answer(own("sentinel-split"), "expect={ linearizable: holds }"))
-                .endsWith("the store answered like a single copy, but 27 acknowledged writes were lost.");
+                .endsWith(
+                        "the store answered like a single copy, but 27 acknowledged writes were lost.");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package dev.anachron.run;
 
-import dev.anachron.result.ResultFiles;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Rotation;
@@ -11,6 +9,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.report.Report;
 import dev.anachron.result.Rendering;
+import dev.anachron.result.ResultFiles;
 import dev.anachron.store.TraceStores;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,8 +107,8 @@ class SpilledRunTest {
                     new Runs.Maker("0", "run"));
             SortedMap<String, byte[]> files = new TreeMap<>();
             var written = ResultFiles.ofRuns(report, ResultWriter.texts(loaded, ""));
- written.putAll(ResultFiles.ofPage(report, "", PAGE));
- for (var file : written.entrySet()) {
+            written.putAll(ResultFiles.ofPage(report, "", PAGE));
+            for (var file : written.entrySet()) {
                 files.put(file.getKey(), file.getValue().bytes());
             }
             return files;

@@ -1,6 +1,5 @@
 package dev.anachron.check;
 
-
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.StalenessTime;
 import dev.anachron.check.measure.Waits;

@@ -2,6 +2,7 @@ package dev.anachron.check;
 
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
+
 import java.util.Optional;
 
 /** The value of a measure as a clause: {@code 3 reads returned an old value}. */
@@ -20,16 +21,24 @@ public final class MeasureSentences {
             return took("election", statistic, amount);
         }
         return switch (measure) {
-            case "unavailable-for" -> value == 0 ? "no client waited in vain" : "a client got no answer for " + amount;
+            case "unavailable-for" ->
+                value == 0 ? "no client waited in vain" : "a client got no answer for " + amount;
             case "availability" -> "clients were served " + amount + " of the time";
             case "converged-after" -> "recovery from the last fault took " + amount;
             case "behind-for" -> "a node stayed behind for " + amount;
             case "messages-per-operation" -> "an operation cost " + amount + " messages on average";
-            case "staleness.max" -> value == 0 ? "no answer was out of date" : "answers were up to " + amount + " out of date";
-            case "missing-money" -> value == 0
-                    ? "no money was lost"
-                    : "the total of all accounts " + (value > 0 ? "fell" : "rose") + " by " + Math.abs((long) value);
-            default -> counted(measure, (long) value).orElse("the measure ‘" + measure + "’ was " + amount);
+            case "staleness.max" ->
+                value == 0
+                        ? "no answer was out of date"
+                        : "answers were up to " + amount + " out of date";
+            case "missing-money" ->
+                value == 0
+                        ? "no money was lost"
+                        : "the total of all accounts " + (value > 0 ? "fell" : "rose") + " by "
+                                + Math.abs((long) value);
+            default ->
+                counted(measure, (long) value)
+                        .orElse("the measure ‘" + measure + "’ was " + amount);
         };
     }
 
@@ -41,7 +50,8 @@ public final class MeasureSentences {
             return amount("", 100 * value, "%");
         }
         return switch (unit) {
-            case "ms" -> value >= 999.5 ? Digits.fixed(value / 1000, 1) + " s" : Digits.brief(value) + " ms";
+            case "ms" ->
+                value >= 999.5 ? Digits.fixed(value / 1000, 1) + " s" : Digits.brief(value) + " ms";
             case "%" -> Digits.percent(value, 1) + " %";
             default -> (Digits.text(value, value < 1 ? 3 : 1) + " " + unit).strip();
         };
@@ -52,33 +62,47 @@ public final class MeasureSentences {
             case "p50" -> "a typical " + noun + " took " + time;
             case "mean" -> noun + "s took " + time + " on average";
             case "max" -> "the slowest " + noun + " took " + time;
-            default -> (statistic.equals("p999") ? "99.9" : statistic.substring(1)) + " % of " + noun + "s took at most " + time;
+            default ->
+                (statistic.equals("p999") ? "99.9" : statistic.substring(1)) + " % of " + noun
+                        + "s took at most " + time;
         };
     }
 
     private static Optional<String> counted(String measure, long count) {
         String was = count > 1 ? " were " : " was ";
-        return Optional.ofNullable(switch (measure) {
-            case "aborts" -> some(count, "attempt") + " at a transaction" + was + "aborted";
-            case "belated-writes" -> some(count, "write") + " took effect after the client had given up";
-            case "double-claims" -> some(count, "claim") + " succeeded for a name that was already taken";
-            case "elections" -> some(count, "election") + was + "won";
-            case "empty-reads" -> some(count, "read") + " came back empty after a value had been written";
-            case "longest-queue" -> "the longest queue at a node had " + Counts.of(count, "request");
-            case "lost-additions" -> some(count, "acknowledged addition") + was + "missing in the end";
-            case "lost-items" -> some(count, "acknowledged item") + was + "missing in the end";
-            case "lost-updates" -> some(count, "update") + " under a lock" + was + "lost";
-            case "lost-writes" -> some(count, "acknowledged write") + was + "lost";
-            case "refused-writes" -> some(count, "write") + was + "refused for an old token";
-            case "returned-items" -> some(count, "deleted item") + " came back";
-            case "siblings.max" -> "a read returned at most " + Counts.of(count, "value");
-            case "stale-reads" -> some(count, "read") + " returned an old value";
-            case "staleness.versions.max" -> "answers were at most " + Counts.of(count, "version") + " behind";
-            case "surplus-additions" -> count == 0 ? "no counter ended too high" : "the count ended too high by " + count;
-            case "wake-ups" -> "watching clients got " + some(count, "notification");
-            case "woken-at-once" -> "one change woke at most " + Counts.of(count, "client");
-            default -> null;
-        });
+        return Optional.ofNullable(
+                switch (measure) {
+                    case "aborts" -> some(count, "attempt") + " at a transaction" + was + "aborted";
+                    case "belated-writes" ->
+                        some(count, "write") + " took effect after the client had given up";
+                    case "double-claims" ->
+                        some(count, "claim") + " succeeded for a name that was already taken";
+                    case "elections" -> some(count, "election") + was + "won";
+                    case "empty-reads" ->
+                        some(count, "read") + " came back empty after a value had been written";
+                    case "longest-queue" ->
+                        "the longest queue at a node had " + Counts.of(count, "request");
+                    case "lost-additions" ->
+                        some(count, "acknowledged addition") + was + "missing in the end";
+                    case "lost-items" ->
+                        some(count, "acknowledged item") + was + "missing in the end";
+                    case "lost-updates" -> some(count, "update") + " under a lock" + was + "lost";
+                    case "lost-writes" -> some(count, "acknowledged write") + was + "lost";
+                    case "refused-writes" ->
+                        some(count, "write") + was + "refused for an old token";
+                    case "returned-items" -> some(count, "deleted item") + " came back";
+                    case "siblings.max" -> "a read returned at most " + Counts.of(count, "value");
+                    case "stale-reads" -> some(count, "read") + " returned an old value";
+                    case "staleness.versions.max" ->
+                        "answers were at most " + Counts.of(count, "version") + " behind";
+                    case "surplus-additions" ->
+                        count == 0
+                                ? "no counter ended too high"
+                                : "the count ended too high by " + count;
+                    case "wake-ups" -> "watching clients got " + some(count, "notification");
+                    case "woken-at-once" -> "one change woke at most " + Counts.of(count, "client");
+                    default -> null;
+                });
     }
 
     private static String some(long count, String noun) {

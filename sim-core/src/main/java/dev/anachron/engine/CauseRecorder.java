@@ -1,12 +1,11 @@
 package dev.anachron.engine;
 
-import dev.anachron.trace.JournalEntry;
-
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.network.Fate;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Disturbance.Effect;
+import dev.anachron.trace.JournalEntry;
 import dev.anachron.trace.LogLine;
 import dev.anachron.trace.Reason;
 import java.util.ArrayList;
@@ -27,7 +26,7 @@ final class CauseRecorder {
 
     private final List<LogLine> log = new ArrayList<>();
 
-private final List<JournalEntry> journal = new ArrayList<>();
+    private final List<JournalEntry> journal = new ArrayList<>();
 
     /** By the id of a message under way, what its next delivery has met. */
     private final SortedMap<Long, Disturbance> underWay = new TreeMap<>();
@@ -102,11 +101,14 @@ private final List<JournalEntry> journal = new ArrayList<>();
         return Collections.unmodifiableList(reasons);
     }
 
-void step(long atNanos, NodeId node, int cause, Effects.Step one) {
-if (journal.size() < JournalEntry.AT_MOST) {
-journal.add(new JournalEntry(journal.size(), atNanos, node, cause, one.attempt(), one.step()));
-}
-}
+    void step(long atNanos, NodeId node, int cause, Effects.Step one) {
+        if (journal.size() < JournalEntry.AT_MOST) {
+            journal.add(new JournalEntry(
+                    journal.size(), atNanos, node, cause, one.attempt(), one.step()));
+        }
+    }
 
-List<JournalEntry> journal() { return Collections.unmodifiableList(journal); }
+    List<JournalEntry> journal() {
+        return Collections.unmodifiableList(journal);
+    }
 }

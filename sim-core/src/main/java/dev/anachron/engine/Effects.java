@@ -1,13 +1,5 @@
 package dev.anachron.engine;
 
-import java.util.ArrayList;
-
-import dev.anachron.spi.internal.AttemptId;
-import java.util.List;
-import dev.anachron.spi.internal.TransactionStep;
-
-import dev.anachron.spi.internal.Journal;
-
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -16,8 +8,13 @@ import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.AttemptId;
+import dev.anachron.spi.internal.Journal;
+import dev.anachron.spi.internal.TransactionStep;
 import dev.anachron.trace.Reason;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,12 +73,13 @@ final class Effects implements Outbox, Journal {
     }
 
     /** A step of a transaction, for the journal. */
-record Step(AttemptId attempt, TransactionStep step) {}
+    record Step(AttemptId attempt, TransactionStep step) {}
 
-/** Null for none, as in most runs. */
-@Nullable List<Step> steps;
+    /** Null for none, as in most runs. */
+    @Nullable
+    List<Step> steps;
 
-private final Pool pool;
+    private final Pool pool;
     /** Those of the latest handler until its effects are applied. */
     Lists lists = Lists.NONE;
 
@@ -137,7 +135,7 @@ private final Pool pool;
         messageCount = 0;
         timerCount = 0;
         factCount = 0;
-steps = null;
+        steps = null;
         if (lists != Lists.NONE) {
             pool.give(lists);
             lists = Lists.NONE;
@@ -223,15 +221,19 @@ steps = null;
     }
 
     @Override
-public boolean keepsSteps() { return keepsLog(); }
+    public boolean keepsSteps() {
+        return keepsLog();
+    }
 
-@Override
-public void add(AttemptId attempt, TransactionStep step) {
-if (steps == null) { steps = new ArrayList<>(); }
-steps.add(new Step(attempt, step));
-}
+    @Override
+    public void add(AttemptId attempt, TransactionStep step) {
+        if (steps == null) {
+            steps = new ArrayList<>();
+        }
+        steps.add(new Step(attempt, step));
+    }
 
-private void explain(Reason.Kind kind, NodeId asker, Described why) {
+    private void explain(Reason.Kind kind, NodeId asker, Described why) {
         need(asker, "node or client that asked");
         need(why, "reason");
         if (process != null) {

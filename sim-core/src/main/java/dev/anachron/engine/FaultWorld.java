@@ -173,7 +173,9 @@ final class FaultWorld implements World {
                 effects.byKind(),
                 List.copyOf(grips),
                 index,
-                first.index, type, past.telling().label());
+                first.index,
+                type,
+                past.telling().label());
     }
 
     // World

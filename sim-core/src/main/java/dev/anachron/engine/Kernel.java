@@ -185,7 +185,10 @@ final class Kernel implements FaultCounters {
                 storms.storm(),
                 steps == null ? CheckedSteps.NONE : steps.result());
         Trace ended = run.trace().with(aftermath);
-        return run.with(causes == null ? ended : ended.with(causes.reasons(), causes.log()).withJournal(causes.journal()));
+        return run.with(
+                causes == null
+                        ? ended
+                        : ended.with(causes.reasons(), causes.log()).withJournal(causes.journal()));
     }
 
     /** Whether only a search sees this run. Then it needs no hash, and nothing for pictures. */

@@ -456,7 +456,8 @@ final class Recorder {
                     type,
                     strike.parties(),
                     began ? telling.began() : telling.ended(),
-                    telling.lies(), telling.label());
+                    telling.lies(),
+                    telling.label());
             insights.take(new TraceEvent.FaultChanged(atNanos, fault, began, what, description));
         }
         for (Observer observer : observers) {

@@ -94,14 +94,35 @@ public record Run(
             List<Gripped> links,
             int number,
             int planned,
-            FaultType type, String label) {
+            FaultType type,
+            String label) {
         /** Target words that stand for several nodes. */
         private static final List<String> PLURAL = List.of("followers", "backups", Targets.CLIENTS);
 
         /** A report on a fault whose label is its notation. */
-        public FaultReport(long atNanos, long untilNanos, String what, List<NodeId> parties, List<String> nobody,
-                SortedMap<String, Long> effects, List<Gripped> links, int number, int planned, FaultType type) {
-            this(atNanos, untilNanos, what, parties, nobody, effects, links, number, planned, type, what);
+        public FaultReport(
+                long atNanos,
+                long untilNanos,
+                String what,
+                List<NodeId> parties,
+                List<String> nobody,
+                SortedMap<String, Long> effects,
+                List<Gripped> links,
+                int number,
+                int planned,
+                FaultType type) {
+            this(
+                    atNanos,
+                    untilNanos,
+                    what,
+                    parties,
+                    nobody,
+                    effects,
+                    links,
+                    number,
+                    planned,
+                    type,
+                    what);
         }
 
         /** A report on a fault of no known type. */

@@ -571,9 +571,11 @@ final class SimProcess {
     }
 
     private void apply(Effects done) {
-if (done.steps != null && recorder.causes != null) {
-for (Effects.Step step : done.steps) { recorder.causes.step(loop.nowNanos(), id, recorder.cause(), step); }
-}
+        if (done.steps != null && recorder.causes != null) {
+            for (Effects.Step step : done.steps) {
+                recorder.causes.step(loop.nowNanos(), id, recorder.cause(), step);
+            }
+        }
         for (int i = 0; i < done.factCount; i++) {
             recorder.noted(loop.nowNanos(), this, withLead(done.lists.facts[i]));
         }

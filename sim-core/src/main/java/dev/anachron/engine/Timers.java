@@ -133,7 +133,10 @@ final class Timers {
         }
         Entry longest = null;
         for (Entry entry : table) {
-            if (entry != null && entry.armed && entry.timer.isTraced() && (longest == null || entry.outlasts(longest))) {
+            if (entry != null
+                    && entry.armed
+                    && entry.timer.isTraced()
+                    && (longest == null || entry.outlasts(longest))) {
                 longest = entry;
             }
         }

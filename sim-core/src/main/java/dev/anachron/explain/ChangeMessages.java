@@ -1,23 +1,22 @@
 package dev.anachron.explain;
 
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.DescriptionSearch;
-import java.util.List;
-import java.util.Map;
 import dev.anachron.base.NodeId;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import dev.anachron.base.SimTime;
-import java.util.stream.Stream;
-import dev.anachron.trace.TraceEvent;
 import java.util.TreeMap;
 import java.util.TreeSet;
-
-import dev.anachron.trace.Reason;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Follows the messages that carried a change.
@@ -25,7 +24,8 @@ import dev.anachron.trace.Reason;
  * @param decided whether the story already says why nodes preferred another version
  * @param ignoredToo whether to tell of messages that arrived and changed nothing
  */
-record ChangeMessages(StoryBuilder story, Change change, Copies copies, boolean decided, boolean ignoredToo) {
+record ChangeMessages(
+        StoryBuilder story, Change change, Copies copies, boolean decided, boolean ignoredToo) {
 
     private static final int ENDS_AT_MOST = 2;
 
@@ -42,7 +42,7 @@ record ChangeMessages(StoryBuilder story, Change change, Copies copies, boolean 
                 .map(Noted::cause)
                 .filter(cause -> cause != TraceEvent.NO_INPUT)
                 .collect(Collectors.toCollection(TreeSet::new));
-        
+
         Map<Integer, Reason> reasons = new TreeMap<>();
         Reasons.between(story.trace(), sinceNanos, neededNanos).stream()
                 .filter(reason -> reason.kind() == Reason.Kind.REFUSES && !decided)

@@ -1,38 +1,27 @@
 package dev.anachron.explain;
 
-import dev.anachron.check.invariant.Durability;
-
-import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
+import dev.anachron.check.invariant.Durability;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.CausalGraph;
-import dev.anachron.trace.Reason;
 import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Follows a change forward: who made it, where its copies ended on their way to other nodes, and how nodes lost it. */
 final class ChangePaths {
     private static final int LOSSES_AT_MOST = 5;
-    
 
     private final StoryBuilder story;
     private final Change change;
@@ -107,7 +96,11 @@ final class ChangePaths {
             story.add(new Copy.Holders(atNanos, change, with, without));
         }
         // An empty log is that of a watcher, unless this is the first entry.
-        return without.isEmpty() ? story.part.shard().nodes().stream().filter(node -> !with.contains(node)).toList() : without;
+        return without.isEmpty()
+                ? story.part.shard().nodes().stream()
+                        .filter(node -> !with.contains(node))
+                        .toList()
+                : without;
     }
 
     private void tellVersions(Copies then, VersionPresence versions, long atNanos) {
@@ -115,9 +108,11 @@ final class ChangePaths {
         QuorumSets quorums = new QuorumSets(story, change);
         if (new VersionConflicts(story, change).tellKept(then, versions, atNanos)) {
             explained = true;
-        } else if (made != null && !(untilNanos == SimTime.NEVER && tellEarlierWinner(write -> true))) {
-            if (!quorums.tellConfirmed(made, atNanos) && then.keepers().equals(then.holders())
- && !(explained && then.holders().isEmpty())) {
+        } else if (made != null
+                && !(untilNanos == SimTime.NEVER && tellEarlierWinner(write -> true))) {
+            if (!quorums.tellConfirmed(made, atNanos)
+                    && then.keepers().equals(then.holders())
+                    && !(explained && then.holders().isEmpty())) {
                 story.add(new Copy.Holders(atNanos, change, then.holders(), List.of()));
             }
             if (copies.gains.isEmpty()) {
@@ -128,7 +123,8 @@ final class ChangePaths {
 
     /** Tells of an earlier write with a greater number, unless the loss is explained; returns whether it did. */
     boolean tellEarlierWinner(Predicate<Operation> survived) {
-        boolean told = !explained && new VersionConflicts(story, change).tellEarlierWinner(survived);
+        boolean told =
+                !explained && new VersionConflicts(story, change).tellEarlierWinner(survived);
         explained |= told;
         return told;
     }
@@ -142,8 +138,13 @@ final class ChangePaths {
         }
         boolean dropped = concerned.test(server) || Durability.lost(story.part).contains(told);
         return (dropped && losses.tellUnsaved(told, untilNanos))
-                || losses.tellMerge(told.command().key(), told.invokedNanos(), untilNanos, reason -> concerned.test(reason.node()))
-                || (dropped && (tellEarlierWinner(write -> true) || losses.tellForgottenBefore(told)));
+                || losses.tellMerge(
+                        told.command().key(),
+                        told.invokedNanos(),
+                        untilNanos,
+                        reason -> concerned.test(reason.node()))
+                || (dropped
+                        && (tellEarlierWinner(write -> true) || losses.tellForgottenBefore(told)));
     }
 
     /** Tells how some nodes lost it; returns whether any did. */
@@ -160,9 +161,11 @@ final class ChangePaths {
         together.values().stream()
                 .filter(Copy.Replaced.class::isInstance)
                 .findFirst()
-                .ifPresent(loss -> new VersionConflicts(story, change).tellStamps((Copy.Replaced) loss));
+                .ifPresent(loss ->
+                        new VersionConflicts(story, change).tellStamps((Copy.Replaced) loss));
         Operation told = change.operation();
-        boolean any = !together.isEmpty() || (told != null && copies.gains.isEmpty() && tellUnnoted(told, concerned));
+        boolean any = !together.isEmpty()
+                || (told != null && copies.gains.isEmpty() && tellUnnoted(told, concerned));
         explained |= any;
         return any;
     }
@@ -242,10 +245,6 @@ final class ChangePaths {
         });
     }
 
-
-
-
-
     /** Tells where the messages ended that would have brought it to nodes which lacked it. */
     void tellMessages(List<NodeId> lacking, long neededNanos) {
         tellMessages(lacking, neededNanos, false);
@@ -255,6 +254,12 @@ final class ChangePaths {
     void tellMessages(List<NodeId> lacking, long neededNanos, boolean ignoredToo) {
         Operation told = change.operation();
         long sinceNanos = madeNanos(told == null || explained ? neededNanos : told.invokedNanos());
-        new ChangeMessages(story, change, copies, explained && !(copies.presence() instanceof EntryPresence), ignoredToo && !explained).tell(lacking, sinceNanos, neededNanos);
+        new ChangeMessages(
+                        story,
+                        change,
+                        copies,
+                        explained && !(copies.presence() instanceof EntryPresence),
+                        ignoredToo && !explained)
+                .tell(lacking, sinceNanos, neededNanos);
     }
 }

@@ -3,7 +3,17 @@ package dev.anachron.explain;
 import dev.anachron.history.Operation;
 
 /** One sentence of a story, as data that can be compared with the trace. */
-public sealed interface Claim permits Step, CoordinationClaim, GeneralsClaim, NodeClaim, Copy, Path, Conclusion, ConsensusClaim, TransactionClaim, OutageClaim {
+public sealed interface Claim
+        permits Step,
+                CoordinationClaim,
+                GeneralsClaim,
+                NodeClaim,
+                Copy,
+                Path,
+                Conclusion,
+                ConsensusClaim,
+                TransactionClaim,
+                OutageClaim {
     /** The moment to which it refers. */
     long atNanos();
 

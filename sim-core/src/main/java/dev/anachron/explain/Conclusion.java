@@ -1,7 +1,5 @@
 package dev.anachron.explain;
 
-import dev.anachron.base.Command;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.check.lock.FencedWrites;
@@ -76,7 +74,8 @@ public sealed interface Conclusion extends Claim {
             implements Conclusion, OfOperation {}
 
     /** One request took effect more than once. */
-    record DoneAgain(long atNanos, Operation operation, int count) implements Conclusion, OfOperation {}
+    record DoneAgain(long atNanos, Operation operation, int count)
+            implements Conclusion, OfOperation {}
 
     /** After its client had given up, one read did not find a write, and a later one did. */
     record TookEffectLate(long atNanos, Operation operation, Operation missed, Operation found)
@@ -93,8 +92,7 @@ public sealed interface Conclusion extends Claim {
     record Altered(long atNanos, Operation operation) implements Conclusion, OfOperation {}
 
     /** A single copy could not have given an answer. */
-    record Unexplained(long atNanos, Operation operation)
-            implements Conclusion, OfOperation {}
+    record Unexplained(long atNanos, Operation operation) implements Conclusion, OfOperation {}
 
     /**
      * Reads found nothing where a value had been.
@@ -118,14 +116,8 @@ public sealed interface Conclusion extends Claim {
             FencedWrites.@Nullable LostUpdate update)
             implements Conclusion, OfOperation {}
 
-    
-
     /** Facts contradict an invariant; the last one broke it. */
     record Broken(long atNanos, List<Noted> facts) implements Conclusion {}
-
-    
-
-    
 
     /** Beside the story: the read that went back furthest. */
     record Furthest(long atNanos, Operation operation, Operation before)

@@ -28,11 +28,9 @@ record ConclusionSentences(Notation say) {
             return lost(lost);
         } else if (conclusion instanceof Conclusion.Stormed stormed) {
             return stormed(stormed);
-        
-        
+
         } else if (conclusion instanceof Conclusion.Broken broken) {
             return "So " + broken(broken.facts()) + ".";
-        
         }
         Conclusion.LostDuring most = (Conclusion.LostDuring) conclusion;
         return most.strike().description().sentence() + " " + most.count() + " of the "
@@ -138,7 +136,8 @@ record ConclusionSentences(Notation say) {
             return "So " + client + wentBack(back, operation, back.before()) + ".";
         } else if (conclusion instanceof Conclusion.TookEffectLate late) {
             return "So " + operation.command().text() + " appeared after " + client
-                    + " had given up, and after " + say.name(late.missed().client()) + " had not found it.";
+                    + " had given up, and after " + say.name(late.missed().client())
+                    + " had not found it.";
         } else if (conclusion instanceof Conclusion.Diverged diverged) {
             return "So the replicas still disagreed about " + key + ", "
                     + SimTime.length(diverged.quietNanos()) + " after its last change.";
@@ -253,6 +252,4 @@ record ConclusionSentences(Notation say) {
                 ? "the log of " + say.name(noted.node()) + " did not only grow at its end"
                 : "this breaks the promise";
     }
-
-
 }

@@ -1,13 +1,13 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.spi.Fact;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.spi.StepRule;
 import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.StepRule;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A claim about how nodes elected, proposed, accepted and committed. */
 public sealed interface ConsensusClaim extends Claim {
@@ -23,7 +23,9 @@ public sealed interface ConsensusClaim extends Claim {
      * @param nodes the size of the cluster
      * @param lacked an entry that its log did not have
      */
-    record Elected(long atNanos, Noted noted, List<NodeId> voters, int nodes, Fact.@Nullable Append lacked) implements ConsensusClaim, Decision {
+    record Elected(
+            long atNanos, Noted noted, List<NodeId> voters, int nodes, Fact.@Nullable Append lacked)
+            implements ConsensusClaim, Decision {
         boolean byMinority() {
             return 2 * (voters.size() + 1) <= nodes;
         }
@@ -34,17 +36,20 @@ public sealed interface ConsensusClaim extends Claim {
      *
      * @param noted like {@code first}, a vote or the node's own candidacy
      */
-    record VotedTwice(long atNanos, Noted noted, Noted first, boolean restarted) implements ConsensusClaim, Decision {}
+    record VotedTwice(long atNanos, Noted noted, Noted first, boolean restarted)
+            implements ConsensusClaim, Decision {}
 
     /** A node voted for a candidate whose log ended with an older entry than its own. */
-    record VotedForOlderLog(long atNanos, Noted noted, Version own, Version candidates) implements ConsensusClaim, Decision {}
+    record VotedForOlderLog(long atNanos, Noted noted, Version own, Version candidates)
+            implements ConsensusClaim, Decision {}
 
     /**
      * Before a decision, a node got a reply that must not count for it.
      *
      * @param askedNanos when it had sent the request that this reply answered
      */
-    record Miscounted(long atNanos, Noted noted, Delivered reply, Flaw flaw, long askedNanos) implements ConsensusClaim, Decision {
+    record Miscounted(long atNanos, Noted noted, Delivered reply, Flaw flaw, long askedNanos)
+            implements ConsensusClaim, Decision {
         /** Why a reply must not count. */
         public enum Flaw {
             /** It answered a request from before this ballot, leadership or read. */
@@ -65,21 +70,31 @@ public sealed interface ConsensusClaim extends Claim {
      * @param epoch of the node's role
      * @param old whether it committed only entries of earlier epochs
      */
-    record Committed(long atNanos, Noted noted, Fact.Append entry, long epoch, boolean old, List<NodeId> holders, int nodes) implements ConsensusClaim, Decision {
+    record Committed(
+            long atNanos,
+            Noted noted,
+            Fact.Append entry,
+            long epoch,
+            boolean old,
+            List<NodeId> holders,
+            int nodes)
+            implements ConsensusClaim, Decision {
         boolean byMinority() {
             return 2 * holders.size() <= nodes;
         }
     }
 
     /** When a node decided, the last change of members in its log named these. */
-    record Members(long atNanos, Noted noted, List<NodeId> members) implements ConsensusClaim, Decision {}
+    record Members(long atNanos, Noted noted, List<NodeId> members)
+            implements ConsensusClaim, Decision {}
 
     /**
      * A node stored and acknowledged an entry or a snapshot, and did not have it after a crash.
      *
      * @param saved whether it had written it to its disk
      */
-    record Forgot(long atNanos, Noted noted, boolean saved, long crashNanos) implements ConsensusClaim, Decision {}
+    record Forgot(long atNanos, Noted noted, boolean saved, long crashNanos)
+            implements ConsensusClaim, Decision {}
 
     /**
      * A node removed an entry because of a message that did not justify it.
@@ -87,32 +102,46 @@ public sealed interface ConsensusClaim extends Claim {
      * @param outdated whether the message was of an earlier epoch than the node; otherwise its sender had the entry, too
      * @param compacted whether the node took a snapshot of its own then, which is the reason instead of the message
      */
-    record Removed(long atNanos, Noted noted, Fact.Append entry, Delivered message, boolean outdated, boolean compacted) implements ConsensusClaim, Decision {}
+    record Removed(
+            long atNanos,
+            Noted noted,
+            Fact.Append entry,
+            Delivered message,
+            boolean outdated,
+            boolean compacted)
+            implements ConsensusClaim, Decision {}
 
     /** Because of a message, a node executed an entry or appended behind it, although the sender did not have that entry. */
-    record Kept(long atNanos, Noted noted, Fact.Append entry, Delivered message) implements ConsensusClaim, Decision {}
+    record Kept(long atNanos, Noted noted, Fact.Append entry, Delivered message)
+            implements ConsensusClaim, Decision {}
 
     /** A node appended an entry at another index than the one that it had in the message. */
-    record Misplaced(long atNanos, Noted noted, Delivered message, long index) implements ConsensusClaim, Decision {}
+    record Misplaced(long atNanos, Noted noted, Delivered message, long index)
+            implements ConsensusClaim, Decision {}
 
     /** A node was appointed to lead, although the node that did so, or a voter of that epoch, had a log with a later last entry. */
-    record PassedOver(long atNanos, Noted noted, NodeId voter, Version own, Version voters) implements ConsensusClaim, Decision {}
+    record PassedOver(long atNanos, Noted noted, NodeId voter, Version own, Version voters)
+            implements ConsensusClaim, Decision {}
 
     /** A node that had executed its log up to this index executed another entry than the next, or installed an older snapshot. */
-    record OutOfOrder(long atNanos, Noted noted, long applied) implements ConsensusClaim, Decision {}
+    record OutOfOrder(long atNanos, Noted noted, long applied)
+            implements ConsensusClaim, Decision {}
 
     /** A leader answered a read before it had committed an entry of its epoch. */
     record Unready(long atNanos, Noted noted, long epoch) implements ConsensusClaim, Decision {}
 
     /** A node executed a request again after it had installed a snapshot that included the first execution. */
-    record Restored(long atNanos, Noted noted, Noted snapshot, Version first) implements ConsensusClaim, Decision {}
+    record Restored(long atNanos, Noted noted, Noted snapshot, Version first)
+            implements ConsensusClaim, Decision {}
 
     /**
      * When a node decided or accepted a value, this was its first ballot with a majority, or else the one with most acceptors.
      *
      * @param upon the type of the message that the node was handling; empty for none
      */
-    record Quorum(long atNanos, Noted noted, String upon, long ballot, List<NodeId> acceptors,  int nodes) implements ConsensusClaim, Decision {
+    record Quorum(
+            long atNanos, Noted noted, String upon, long ballot, List<NodeId> acceptors, int nodes)
+            implements ConsensusClaim, Decision {
         boolean byMinority() {
             return 2 * acceptors.size() <= nodes;
         }
@@ -124,16 +153,21 @@ public sealed interface ConsensusClaim extends Claim {
      * @param noted the first acceptance of the proposal
      * @param heard the nodes whose replies it had got when it began to propose
      */
-    record Proposed(long atNanos, Noted noted, NodeId proposer, List<NodeId> heard) implements ConsensusClaim, Decision {}
+    record Proposed(long atNanos, Noted noted, NodeId proposer, List<NodeId> heard)
+            implements ConsensusClaim, Decision {}
 
     /** A reply to a proposer listed a value that its sender had accepted, or did not. */
-    record Reported(long atNanos, Delivered reply, Noted accepted, boolean listed) implements ConsensusClaim {}
+    record Reported(long atNanos, Delivered reply, Noted accepted, boolean listed)
+            implements ConsensusClaim {}
 
     /** A node accepted a value after it had begun, promised or accepted this higher ballot. */
-    record BrokePromise(long atNanos, Noted noted, long ballot, long promisedNanos, boolean restarted) implements ConsensusClaim, Decision {}
+    record BrokePromise(
+            long atNanos, Noted noted, long ballot, long promisedNanos, boolean restarted)
+            implements ConsensusClaim, Decision {}
 
     /** A node began a ballot that it or another node had begun before. */
-    record SameBallot(long atNanos, Noted noted, Noted first, boolean restarted) implements ConsensusClaim, Decision {}
+    record SameBallot(long atNanos, Noted noted, Noted first, boolean restarted)
+            implements ConsensusClaim, Decision {}
 
     /** The end of a story: two decisions or executions for one position differ. */
     record Disagreed(long atNanos, Noted first, Noted second) implements ConsensusClaim {}

@@ -1,17 +1,17 @@
 package dev.anachron.explain;
 
-import java.util.ArrayList;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
-import dev.anachron.spi.Fact;
-import java.util.List;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import dev.anachron.base.Version;
+import org.jspecify.annotations.Nullable;
 
 /** The entries and commands inside a message, a saved record or an entry of any protocol. */
 public final class Contents implements Description {
@@ -44,18 +44,26 @@ public final class Contents implements Description {
 
     /** Whether it has the content of an entry, and not for another position. */
     boolean has(Fact.Append entry) {
-        return parts.stream().anyMatch(part -> part.content().equals(entry.content())
-                && (part.entry().equals(Version.NONE) || part.entry().position() == entry.entry().position()));
+        return parts.stream()
+                .anyMatch(part -> part.content().equals(entry.content())
+                        && (part.entry().equals(Version.NONE)
+                                || part.entry().position() == entry.entry().position()));
     }
 
     /** The version under which it has this content. */
     Optional<Version> version(Described content) {
-        return parts.stream().filter(part -> part.content().equals(content)).map(Fact.Append::entry).findFirst();
+        return parts.stream()
+                .filter(part -> part.content().equals(content))
+                .map(Fact.Append::entry)
+                .findFirst();
     }
 
     /** Its command, if it has exactly one. */
     public Optional<Described> command() {
-        List<Described> all = parts.stream().map(Fact.Append::content).filter(Command.class::isInstance).toList();
+        List<Described> all = parts.stream()
+                .map(Fact.Append::content)
+                .filter(Command.class::isInstance)
+                .toList();
         return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
     }
 

@@ -1,13 +1,14 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.TraceEvent.Noted;
 
 /** A claim about locks, sessions and watches. */
 public sealed interface CoordinationClaim extends Claim {
     /** A lock service ended a hold on a release with another token. */
-    record WrongRelease(long atNanos, Noted ended, NodeId client, long token) implements CoordinationClaim {}
+    record WrongRelease(long atNanos, Noted ended, NodeId client, long token)
+            implements CoordinationClaim {}
 
     /** A lock service had started again since it gave a lock, and gave it away although that hold had not ended. */
     record Forgotten(long atNanos, Noted given, Noted again) implements CoordinationClaim {}
@@ -17,28 +18,33 @@ public sealed interface CoordinationClaim extends Claim {
      *
      * @param elected whether it had begun to lead at {@code sinceNanos}; otherwise it had heard of the client then
      */
-    record EndedEarly(long atNanos, Noted end, long sinceNanos, boolean elected) implements CoordinationClaim {}
+    record EndedEarly(long atNanos, Noted end, long sinceNanos, boolean elected)
+            implements CoordinationClaim {}
 
     /** A client took a lock or an office on the news of a change, without reading anything. */
     record Unlisted(long atNanos, NodeId client) implements CoordinationClaim {}
 
     /** A client connected to a server, and named the last entry that it had seen. */
-    record Connected(long atNanos, NodeId client, NodeId server, long seen) implements CoordinationClaim {}
+    record Connected(long atNanos, NodeId client, NodeId server, long seen)
+            implements CoordinationClaim {}
 
     /** A client had created a second numbered node in one session, without deleting the first. */
     record SecondNode(long atNanos, NodeId client, String parent) implements CoordinationClaim {}
 
     /** A client regarded its release as done, but its node was still there at a later moment. */
-    record NotDeleted(long atNanos, Operation operation, long untilNanos) implements CoordinationClaim, OfOperation {}
+    record NotDeleted(long atNanos, Operation operation, long untilNanos)
+            implements CoordinationClaim, OfOperation {}
 
     /** The node of a silent client stayed first in the queue for a lock until its session timed out. */
-    record SilentOwner(long atNanos, NodeId client, String parent, long timeoutNanos) implements CoordinationClaim {}
+    record SilentOwner(long atNanos, NodeId client, String parent, long timeoutNanos)
+            implements CoordinationClaim {}
 
     /** A client read a value from the service, with or without a watch. */
     record Fetched(long atNanos, Noted answer, boolean watch) implements CoordinationClaim {}
 
     /** A client used its own copy of a value after a newer write had been acknowledged. */
-    record OldCopy(long atNanos, Operation operation, Operation write, Why why) implements CoordinationClaim, OfOperation {
+    record OldCopy(long atNanos, Operation operation, Operation write, Why why)
+            implements CoordinationClaim, OfOperation {
         /** The client's last contact with the service about this value. */
         public enum Why {
             /** It was told of a change. */

@@ -1,13 +1,11 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.Reason;
-
-import dev.anachron.base.Action;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -23,8 +21,6 @@ public sealed interface Copy extends Claim {
     record Holders(long atNanos, Change change, List<NodeId> with, List<NodeId> without)
             implements Copy {}
 
-    
-
     /** A node did not have a change. */
     record Lacked(long atNanos, Change change, NodeId node) implements Copy {}
 
@@ -35,8 +31,6 @@ public sealed interface Copy extends Claim {
      */
     record Behind(long atNanos, Change change, NodeId node, Version applied, boolean logged)
             implements Copy {}
-
-    
 
     /** A node began to lead with a log that lacked a change and ended with this entry. */
     record ElectedWithout(long atNanos, Change change, NodeId node, Version last) implements Copy {}
@@ -77,11 +71,6 @@ public sealed interface Copy extends Claim {
     /** A node that had removed an item got the copy of another node that still had it. Afterwards it had the item again. */
     record Merged(long atNanos, Delivered message, long sentNanos, Value item) implements Copy {}
 
-    
-
-    
-
-
     /** A node still led, although a message from the epoch of a later leader had reached it. */
     record LedOn(long atNanos, Noted own, Noted later, Delivered message) implements Copy {}
 
@@ -93,7 +82,8 @@ public sealed interface Copy extends Claim {
      *
      * @param silent whether it had sent nothing to other nodes either
      */
-    record Unsaved(long atNanos, Operation operation, NodeId node, boolean silent) implements Copy, OfOperation {}
+    record Unsaved(long atNanos, Operation operation, NodeId node, boolean silent)
+            implements Copy, OfOperation {}
 
     /** A node that notes no versions said how it treated the message of another one. */
     record Decided(long atNanos, Reason reason) implements Copy {}
@@ -109,7 +99,8 @@ public sealed interface Copy extends Claim {
      *
      * @param nodes those that held the winner and not the loser; empty if this is not known
      */
-    record Outnumbered(long atNanos, Stamp loser, Stamp winner, List<NodeId> nodes) implements OfVersions {}
+    record Outnumbered(long atNanos, Stamp loser, Stamp winner, List<NodeId> nodes)
+            implements OfVersions {}
 
     /** A node that had stored one write got another one later, and kept only that. */
     record KeptLast(long atNanos, NodeId node, Stamp first, Stamp last) implements OfVersions {}
@@ -121,16 +112,28 @@ public sealed interface Copy extends Claim {
      * @param hints those of them that only kept it for another node
      * @param others the versions of the other nodes then; empty in a large cluster
      */
-    record Confirmed(long atNanos, Fact.Written write, NodeId node, List<NodeId> replicas, List<NodeId> hints,
-            List<HeldVersion> others) implements OfVersions {}
+    record Confirmed(
+            long atNanos,
+            Fact.Written write,
+            NodeId node,
+            List<NodeId> replicas,
+            List<NodeId> hints,
+            List<HeldVersion> others)
+            implements OfVersions {}
 
     /**
      * A node answered a read from the answers of replicas.
      *
      * @param others the versions of the other nodes then; empty in a large cluster
      */
-    record Heard(long atNanos, Operation operation, Change change, NodeId node, List<HeldVersion> replicas,
-            List<HeldVersion> others) implements OfVersions, OfOperation {}
+    record Heard(
+            long atNanos,
+            Operation operation,
+            Change change,
+            NodeId node,
+            List<HeldVersion> replicas,
+            List<HeldVersion> others)
+            implements OfVersions, OfOperation {}
 
     /** A node discarded its hint of a change that no replica had stored. */
     record HintDiscarded(long atNanos, Fact.Written write, NodeId node) implements OfVersions {}
@@ -139,7 +142,8 @@ public sealed interface Copy extends Claim {
     sealed interface OfRequest extends Copy, OfOperation {}
 
     /** A node executed a request, for the first time in the cluster or again. */
-    record Executed(long atNanos, Operation operation, NodeId node, Version version, boolean again) implements OfRequest {}
+    record Executed(long atNanos, Operation operation, NodeId node, Version version, boolean again)
+            implements OfRequest {}
 
     /** A client had no result yet, and sent its request again. */
     record Retried(long atNanos, Operation operation, NodeId node) implements OfRequest {}
@@ -151,5 +155,6 @@ public sealed interface Copy extends Claim {
     record Believed(long atNanos, Operation operation, List<NodeId> nodes) implements OfRequest {}
 
     /** From this moment on, honest nodes' answers with another value reached a client that had accepted one. */
-    record Contradicted(long atNanos, Operation operation, List<NodeId> nodes, Value value) implements OfRequest {}
+    record Contradicted(long atNanos, Operation operation, List<NodeId> nodes, Value value)
+            implements OfRequest {}
 }

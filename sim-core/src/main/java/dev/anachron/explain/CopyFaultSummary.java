@@ -1,19 +1,18 @@
 package dev.anachron.explain;
 
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-
-import java.util.Comparator;
 import dev.anachron.base.Enumerations;
-import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.Set;
-import dev.anachron.base.SimTime;
-import java.util.stream.Stream;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Words the faults within the cause of one story, so that each needed fault is named once. */
 final class CopyFaultSummary {
@@ -66,14 +65,16 @@ final class CopyFaultSummary {
         if (others.isEmpty()) {
             return mechanism;
         }
-        return mechanism + (others.size() == 1 ? "; the trigger was " : "; the triggers were ")
+        return mechanism
+                + (others.size() == 1 ? "; the trigger was " : "; the triggers were ")
                 + (others.size() > FAULTS_AT_MOST ? "several faults" : Enumerations.all(others));
     }
 
     private String fault(FaultChanged strike) {
         return "the " + strike.description().type().noun()
                 + story.all(Step.Processes.class)
-                        .filter(some -> some.fault() == strike.fault() && some.nodes().size() == 1
+                        .filter(some -> some.fault() == strike.fault()
+                                && some.nodes().size() == 1
                                 && some.atNanos() == strike.atNanos())
                         .findFirst()
                         .map(some -> " of " + say.names(some.nodes()))
@@ -120,27 +121,30 @@ final class CopyFaultSummary {
             case RECEIVER_PAUSED -> to + " had been paused";
             case LOST, QUEUE_FULL -> were + " lost";
             case HELD -> were + " held back";
-            default -> some.tookNanos() > 0
-                    ? what + " took " + SimTime.length(some.tookNanos())
-                    : were + " still under way";
+            default ->
+                some.tookNanos() > 0
+                        ? what + " took " + SimTime.length(some.tookNanos())
+                        : were + " still under way";
         };
     }
 
-
     boolean needsClock() {
-        return needs(FaultType.CLOCK) || way().filter(way -> !way.clocks().isEmpty()).isPresent();
+        return needs(FaultType.CLOCK)
+                || way().filter(way -> !way.clocks().isEmpty()).isPresent();
     }
-
 
     /** A node's name, with the fault that kept the others' messages from it. */
     String isolated(NodeId node) {
         for (Path.Messages some : story.all(Path.Messages.class).toList()) {
             FaultChanged fault = some.fault();
             boolean paused = some.end() == Path.End.RECEIVER_PAUSED && some.to().contains(node);
-            if (fault != null && (paused || (fault.description().type() == FaultType.PARTITION
-                    && Tally.union(some.by(), some.to()).contains(node)))) {
+            if (fault != null
+                    && (paused
+                            || (fault.description().type() == FaultType.PARTITION
+                                    && Tally.union(some.by(), some.to()).contains(node)))) {
                 mention(fault.description().type());
-                return say.name(node) + (paused ? ", back from a pause," : ", cut off by a partition,");
+                return say.name(node)
+                        + (paused ? ", back from a pause," : ", cut off by a partition,");
             }
         }
         return say.name(node);
@@ -149,17 +153,19 @@ final class CopyFaultSummary {
     /** {@code after n1 had crashed}, for the last crash up to a moment; empty for none. */
     String afterCrash(long untilNanos) {
         Optional<Step.Processes> crash = story.all(Step.Processes.class)
-                .filter(some -> some.change() == ProcessChanged.Change.CRASHED && some.atNanos() <= untilNanos)
+                .filter(some -> some.change() == ProcessChanged.Change.CRASHED
+                        && some.atNanos() <= untilNanos)
                 .reduce((one, later) -> later);
         crash.ifPresent(unused -> mention(FaultType.CRASH));
-        return crash.map(some -> " after " + say.names(some.nodes()) + " had crashed").orElse("");
+        return crash.map(some -> " after " + say.names(some.nodes()) + " had crashed")
+                .orElse("");
     }
-
 
     /** A node's own reason for not waiting for others, in brackets. */
     Optional<String> loweredGuarantee() {
         return story.all(Path.Refused.class)
-                .filter(refused -> refused.by().equals(refused.to()) && refused.type().isEmpty())
+                .filter(refused ->
+                        refused.by().equals(refused.to()) && refused.type().isEmpty())
                 .findFirst()
                 .map(refused -> " (" + say.names(refused.by()) + ": " + refused.why() + ")");
     }

@@ -1,17 +1,12 @@
 package dev.anachron.explain;
 
-import dev.anachron.check.invariant.Roles;
-import dev.anachron.base.SimTime;
-
-import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
+import dev.anachron.check.invariant.Roles;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
-
-import java.util.List;
-import java.util.stream.Collectors;
 
 /** The sentences about the copies of a change. */
 record CopySentences(Notation say) {
@@ -41,10 +36,12 @@ record CopySentences(Notation say) {
         } else if (copy instanceof Copy.LedOn led) {
             return ledOn(led);
         } else if (copy instanceof Copy.ClockError clock) {
-            return "By then the clock of " + say.name(clock.node()) + " was " + error(clock.errorNanos()) + ".";
+            return "By then the clock of " + say.name(clock.node()) + " was "
+                    + error(clock.errorNanos()) + ".";
         } else if (copy instanceof Copy.Unsaved unsaved) {
             return "Since " + say.own(unsaved.operation()) + ", " + say.name(unsaved.node())
-                    + " had saved nothing to its disk" + (unsaved.silent() ? " and sent nothing to another node." : ".");
+                    + " had saved nothing to its disk"
+                    + (unsaved.silent() ? " and sent nothing to another node." : ".");
         } else if (copy instanceof Copy.Decided decided) {
             return Notation.capitalised(decision(decided)) + ".";
         } else if (copy instanceof Copy.ElectedWithout without) {
@@ -79,12 +76,10 @@ record CopySentences(Notation say) {
                                             : "."));
         }
         Copy.Merged merged = (Copy.Merged) copy;
-            String node = say.name(merged.message().to());
-            return node + " got the copy of " + say.name(merged.message().from())
-                    + ", which still had " + merged.item().text() + ". After the merge, " + node
-                    + " had it again.";
-        
-        
+        String node = say.name(merged.message().to());
+        return node + " got the copy of " + say.name(merged.message().from())
+                + ", which still had " + merged.item().text() + ". After the merge, " + node
+                + " had it again.";
     }
 
     private String made(Change change, Noted noted) {
@@ -101,7 +96,6 @@ record CopySentences(Notation say) {
                 + (command == null ? ((Fact.Append) noted.fact()).content() : command).text()
                 + " into its log as " + say.entry(change.version()) + ".";
     }
-
 
     private String gone(Copy.Gone gone) {
         String nodes = say.names(gone.nodes());
@@ -130,17 +124,19 @@ record CopySentences(Notation say) {
                         : "") + ".";
     }
 
-
     private String ledOn(Copy.LedOn led) {
-        return say.name(led.own().node()) + " went on leading " + Roles.reign((Fact.Role) led.own().fact())
-                + ", although " + say.name(led.message().from()) + "'s " + led.message().message().type()
+        return say.name(led.own().node()) + " went on leading "
+                + Roles.reign((Fact.Role) led.own().fact())
+                + ", although " + say.name(led.message().from()) + "'s "
+                + led.message().message().type()
                 + " had reached it at " + SimTime.moment(led.message().atNanos()) + ", after "
-                + say.name(led.later().node()) + " had begun to lead " + Roles.reign((Fact.Role) led.later().fact()) + ".";
+                + say.name(led.later().node()) + " had begun to lead "
+                + Roles.reign((Fact.Role) led.later().fact()) + ".";
     }
 
     String decision(Copy.Decided decided) {
-        return "when " + say.name(decided.reason().node()) + " heard from " + say.name(decided.reason().party())
-                + ", " + decided.reason().why();
+        return "when " + say.name(decided.reason().node()) + " heard from "
+                + say.name(decided.reason().party()) + ", " + decided.reason().why();
     }
 
     /** {@code 500 ms ahead}. */

@@ -1,12 +1,12 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.Command;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
-import java.util.Optional;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
+import dev.anachron.history.Operation;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Sums up a story about copies of a change. */
 record CopySummary(Notation say) implements Summary {
@@ -29,7 +29,8 @@ record CopySummary(Notation say) implements Summary {
         VersionSummary versions = new VersionSummary(say, claims, faults);
         ReplicationSummary replication = new ReplicationSummary(say, claims, faults);
         // A decision explains more than a loss, and a loss more than the lack that follows it.
-        return new RequestSummary(say, claims, faults).cause()
+        return new RequestSummary(say, claims, faults)
+                .cause()
                 .or(versions::conflict)
                 .or(replication::loss)
                 .or(versions::quorum)
@@ -55,12 +56,16 @@ record CopySummary(Notation say) implements Summary {
         } else if (conclusion instanceof Conclusion.DoneAgain again) {
             return say.own(again.operation()) + " took effect " + Notation.times(again.count());
         } else if (conclusion instanceof Conclusion.TookEffectLate late) {
-            return say.own(late.operation()) + " appeared after it had timed out and " + got(late.missed(), null);
+            return say.own(late.operation()) + " appeared after it had timed out and "
+                    + got(late.missed(), null);
         } else if (conclusion instanceof Conclusion.Diverged diverged) {
-            return "the replicas still disagreed " + SimTime.length(diverged.quietNanos()) + " after the last change"
-                    + (diverged.operation().value() instanceof Value.Text || Value.items(diverged.operation().value()).size() > FEW_ITEMS
+            return "the replicas still disagreed " + SimTime.length(diverged.quietNanos())
+                    + " after the last change"
+                    + (diverged.operation().value() instanceof Value.Text
+                                    || Value.items(diverged.operation().value()).size() > FEW_ITEMS
                             ? " of " + diverged.operation().command().key()
-                            : " (" + got(diverged.other(), null) + ", " + got(diverged.operation(), null) + ")");
+                            : " (" + got(diverged.other(), null) + ", "
+                                    + got(diverged.operation(), null) + ")");
         } else if (conclusion instanceof Conclusion.Unwritten unwritten) {
             return got(unwritten.operation(), null) + ", which no client had written";
         } else if (conclusion instanceof Conclusion.Altered altered) {
@@ -90,10 +95,12 @@ record CopySummary(Notation say) implements Summary {
         if (item != null) {
             return say.name(read.client()) + " did not find " + item.text() + after + "read it";
         }
-        return got(read, null) + after
+        return got(read, null)
+                + after
                 + (before.value().equals(Value.NIL)
                         ? "found no value"
-                        : "read " + (back.older() ? "the newer " : "") + Notation.answer(before, null));
+                        : "read " + (back.older() ? "the newer " : "")
+                                + Notation.answer(before, null));
     }
 
     private String got(Operation answer, @Nullable Value item) {
@@ -102,7 +109,8 @@ record CopySummary(Notation say) implements Summary {
         }
         List<Value> items = Value.items(answer.value());
         if (item != null && items.size() > FEW_ITEMS) {
-            return say.name(answer.client()) + " read " + answer.command().key() + (items.contains(item) ? " with " : " without ") + item.text();
+            return say.name(answer.client()) + " read " + answer.command().key()
+                    + (items.contains(item) ? " with " : " without ") + item.text();
         }
         return say.name(answer.client())
                 + (answer.value().equals(Value.NIL)

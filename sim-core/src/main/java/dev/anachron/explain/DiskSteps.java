@@ -1,16 +1,16 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.DescriptionSearch;
+import dev.anachron.explain.ConsensusClaim.Forgot;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.TraceEvent.Noted;
-import java.util.Optional;
-import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
-
-import dev.anachron.explain.ConsensusClaim.Forgot;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Saved;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.Optional;
 
 /** Finds out whether a node had saved what it acknowledged and then lost in a crash. */
 record DiskSteps(NodeFacts facts) {
@@ -36,7 +36,9 @@ record DiskSteps(NodeFacts facts) {
                 recognised |= has;
             }
         }
-        return savedAny && !recognised ? Optional.empty() : Optional.of(new Forgot(stored.atNanos(), stored, false, crashNanos));
+        return savedAny && !recognised
+                ? Optional.empty()
+                : Optional.of(new Forgot(stored.atNanos(), stored, false, crashNanos));
     }
 
     private static boolean has(Saved saved, Noted stored) {
@@ -51,16 +53,28 @@ record DiskSteps(NodeFacts facts) {
         if (entry == null && !(stored.fact() instanceof Fact.Snapshot)) {
             return false;
         }
-        return facts.trigger(stored).filter(message -> facts.part().trace().of(Sent.class)
-                        .takeWhile(sent -> sent.atNanos() <= crashNanos)
-                        .anyMatch(sent -> sent.cause() == stored.cause() && sent.to().equals(message.from()))).isPresent()
-                || (entry != null && facts.upTo(crashNanos).anyMatch(noted -> noted.node().equals(stored.node())
-                        && noted.fact() instanceof Fact.Apply apply && apply.entry().position() == entry.entry().position() && apply.content().equals(entry.content())));
+        return facts.trigger(stored)
+                        .filter(message -> facts.part()
+                                .trace()
+                                .of(Sent.class)
+                                .takeWhile(sent -> sent.atNanos() <= crashNanos)
+                                .anyMatch(sent -> sent.cause() == stored.cause()
+                                        && sent.to().equals(message.from())))
+                        .isPresent()
+                || (entry != null
+                        && facts.upTo(crashNanos)
+                                .anyMatch(noted -> noted.node().equals(stored.node())
+                                        && noted.fact() instanceof Fact.Apply apply
+                                        && apply.entry().position()
+                                                == entry.entry().position()
+                                        && apply.content().equals(entry.content())));
     }
 
     /** Likewise for the last crash before a node reported its disk. */
     Optional<Forgot> forgot(Noted stored, Noted recovery) {
-        return facts.part().timeline().crashes(stored.node(), stored.atNanos())
+        return facts.part()
+                .timeline()
+                .crashes(stored.node(), stored.atNanos())
                 .filter(crash -> crash.fromNanos() <= recovery.atNanos())
                 .reduce((one, later) -> later)
                 .flatMap(crash -> forgot(stored, crash.fromNanos()));

@@ -1,14 +1,15 @@
 package dev.anachron.explain;
 
-import dev.anachron.spi.Fact;
-import java.util.List;
-import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.base.Version;
 import dev.anachron.history.Operation;
-import java.util.Optional;
-import java.util.stream.Stream;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
-import dev.anachron.base.Version;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The story of replicas that still differ long after the last change: two writes crossed, or one never arrived. */
 final class DivergenceStory {
@@ -20,21 +21,30 @@ final class DivergenceStory {
             return List.of();
         }
         long changedNanos = story.part.history().operations().stream()
-                .filter(change -> change.ok() && !change.isRead() && change.command().key().equals(one.command().key()))
+                .filter(change -> change.ok()
+                        && !change.isRead()
+                        && change.command().key().equals(one.command().key()))
                 .mapToLong(Operation::returnedNanos)
                 .max()
                 .orElse(0);
         long endNanos = Math.max(one.returnedNanos(), other.returnedNanos());
-        Conclusion diverged = new Conclusion.Diverged(endNanos, other, one,
+        Conclusion diverged = new Conclusion.Diverged(
+                endNanos,
+                other,
+                one,
                 Math.min(one.invokedNanos(), other.invokedNanos()) - changedNanos);
         Optional<Copy.KeptLast> here = keptLast(one, other.version(), story.trace());
         Optional<Copy.KeptLast> there = keptLast(other, one.version(), story.trace());
         if (here.isPresent() && there.isPresent()) {
             VersionConflicts.tell(here.get().first(), here.get().last(), story);
             Stream.of(here.get(), there.get(), seen(one), seen(other)).forEach(story::add);
-            return story.end(Math.min(here.get().first().atNanos(), here.get().last().atNanos()), endNanos, diverged);
+            return story.end(
+                    Math.min(here.get().first().atNanos(), here.get().last().atNanos()),
+                    endNanos,
+                    diverged);
         }
-        Operation wrong = MissedChange.of(one, List.of(one), story.part).change() != null ? one : other;
+        Operation wrong =
+                MissedChange.of(one, List.of(one), story.part).change() != null ? one : other;
         story.add(seen(wrong.equals(one) ? other : one));
         return ReadStory.of(wrong, List.of(wrong), diverged, story);
     }
@@ -48,10 +58,15 @@ final class DivergenceStory {
         boolean hadRival = false;
         for (Noted noted : trace.events().noted(Fact.Stored.class)) {
             Fact.Stored stored = (Fact.Stored) noted.fact();
-            if (noted.node().equals(read.servedBy()) && stored.holding() == Fact.Stored.Holding.TAKEN) {
-                if (hadRival && stored.version().equals(read.version()) && noted.cause() != TraceEvent.NO_INPUT) {
-                    return Stamps.of(rival, noted.atNanos(), trace).flatMap(first -> Stamps.of(read.version(), noted.atNanos(), trace)
-                            .map(last -> new Copy.KeptLast(noted.atNanos(), noted.node(), first, last)));
+            if (noted.node().equals(read.servedBy())
+                    && stored.holding() == Fact.Stored.Holding.TAKEN) {
+                if (hadRival
+                        && stored.version().equals(read.version())
+                        && noted.cause() != TraceEvent.NO_INPUT) {
+                    return Stamps.of(rival, noted.atNanos(), trace)
+                            .flatMap(first -> Stamps.of(read.version(), noted.atNanos(), trace)
+                                    .map(last -> new Copy.KeptLast(
+                                            noted.atNanos(), noted.node(), first, last)));
                 }
                 hadRival |= stored.version().equals(rival) && !rival.equals(read.version());
             }

@@ -1,25 +1,23 @@
 package dev.anachron.explain;
 
-import java.util.Set;
-import java.util.TreeSet;
-
-import java.util.ArrayList;
-import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.invariant.Roles;
+import dev.anachron.explain.ConsensusClaim.Committed;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.ReplicaState;
-import dev.anachron.check.invariant.Roles;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-
-import dev.anachron.explain.ConsensusClaim.Committed;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Follows one entry through all logs: its commit, its losses, and the later leaders without it. */
 final class EntryHistory implements ClusterTimeline.Observer {
@@ -31,7 +29,7 @@ final class EntryHistory implements ClusterTimeline.Observer {
     private final SortedMap<NodeId, Noted> holders = new TreeMap<>();
 
     private final Map<NodeId, Long> crashNanos = new TreeMap<>();
-    
+
     /** Nodes that have started without the entry. Their loss is certain only at their next fact, which may come much later. */
     private final Set<NodeId> startedWithout = new TreeSet<>();
 
@@ -42,7 +40,8 @@ final class EntryHistory implements ClusterTimeline.Observer {
     /** The votes of nodes that had the entry. */
     final List<Noted> votes = new ArrayList<>();
 
-    @Nullable Committed commit;
+    @Nullable
+    Committed commit;
 
     /**
      * A node lost the entry.
@@ -62,7 +61,9 @@ final class EntryHistory implements ClusterTimeline.Observer {
     /** The first leader without the entry in an epoch after its commit. */
     Optional<Noted> successor() {
         long epoch = commit == null ? entry.entry().epoch() : commit.epoch();
-        return electedWithout.stream().filter(noted -> NodeFacts.epoch(noted) > epoch).findFirst();
+        return electedWithout.stream()
+                .filter(noted -> NodeFacts.epoch(noted) > epoch)
+                .findFirst();
     }
 
     @Override
@@ -71,15 +72,15 @@ final class EntryHistory implements ClusterTimeline.Observer {
         presence.take(noted, state, holders.containsKey(node));
         if (presence.has(state)) {
             holders.putIfAbsent(node, noted);
- startedWithout.remove(node);
+            startedWithout.remove(node);
             if (noted.fact() instanceof Fact.Voted) {
                 votes.add(noted);
             } else if (commit == null && presence.isLogged(state)) {
                 commit = committed(noted, state);
             }
         } else if (starting) {
- startedWithout.add(node);
- } else {
+            startedWithout.add(node);
+        } else {
             lose(node, noted.atNanos(), noted);
             if (Roles.leads(noted.fact())) {
                 electedWithout.add(noted);
@@ -88,12 +89,17 @@ final class EntryHistory implements ClusterTimeline.Observer {
     }
 
     private @Nullable Committed committed(Noted noted, ReplicaState state) {
-        long index = noted.fact() instanceof Fact.Commit up ? up.index() : noted.fact() instanceof Fact.Apply apply ? apply.entry().position() : 0;
+        long index = noted.fact() instanceof Fact.Commit up
+                ? up.index()
+                : noted.fact() instanceof Fact.Apply apply ? apply.entry().position() : 0;
         if (index < entry.entry().position()) {
             return null;
         }
         Fact.Append top = state.entry(index);
-        boolean old = noted.fact() instanceof Fact.Commit && state.leads() && top != null && top.entry().epoch() < state.term();
+        boolean old = noted.fact() instanceof Fact.Commit
+                && state.leads()
+                && top != null
+                && top.entry().epoch() < state.term();
         return new Committed(noted.atNanos(), noted, entry, state.term(), old, holders(), nodes);
     }
 
@@ -119,6 +125,8 @@ final class EntryHistory implements ClusterTimeline.Observer {
     }
 
     private List<NodeId> holders() {
-        return holders.keySet().stream().filter(node -> !startedWithout.contains(node)).toList();
+        return holders.keySet().stream()
+                .filter(node -> !startedWithout.contains(node))
+                .toList();
     }
 }

@@ -1,7 +1,5 @@
 package dev.anachron.explain;
 
-import java.util.Optional;
-
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
@@ -61,7 +59,6 @@ final class EntryPresence implements Copies.Presence {
         this.entry = known.entry();
         this.content = known.content();
     }
-
 
     private @Nullable Described content(Fact fact) {
         if (fact instanceof Fact.Apply apply && apply.entry().equals(entry)) {

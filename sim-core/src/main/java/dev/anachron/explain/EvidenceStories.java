@@ -1,50 +1,26 @@
 package dev.anachron.explain;
 
-import dev.anachron.check.lock.MutualExclusion;
-import dev.anachron.spi.Fact;
-import dev.anachron.check.measure.BelatedWrites;
-import dev.anachron.base.Shards;
-import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.coordination.Wakings;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.invariant.NoExceptions;
 import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.check.lock.MutualExclusion;
+import dev.anachron.check.measure.BelatedWrites;
 import dev.anachron.check.measure.EmptyReads;
 import dev.anachron.check.measure.ReturnedItems;
-import dev.anachron.check.measure.Waits;
-import dev.anachron.check.observed.ObservedStaleness;
-import dev.anachron.check.order.WriteOrder;
-import dev.anachron.check.staleness.CommitTimes;
-import dev.anachron.check.staleness.ReadStaleness;
-import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.IsolationChecker;
-import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-import dev.anachron.spi.Request;
-import dev.anachron.trace.Reason;
-import dev.anachron.trace.Span;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.Storm;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.TraceEvent.Sent;
-import java.util.ArrayList;
-import java.util.Comparator;
+
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the story that fits the operations and facts of a verdict. */
@@ -53,8 +29,7 @@ final class EvidenceStories {
 
     private EvidenceStories() {}
 
-    static List<Claim> of(
-            String subject, Verdict verdict, Dossier run, Causes causes) {
+    static List<Claim> of(String subject, Verdict verdict, Dossier run, Causes causes) {
         if (subject.equals(Storm.PROMISE)) {
             return StormStory.of(new StoryBuilder(run, causes));
         }
@@ -76,7 +51,12 @@ final class EvidenceStories {
         return ofShard(subject, blamed, verdict, run, new StoryBuilder(run.part(verdict), causes));
     }
 
-    private static List<Claim> ofShard(String subject, List<Operation> blamed, Verdict verdict, Dossier run, StoryBuilder story) {
+    private static List<Claim> ofShard(
+            String subject,
+            List<Operation> blamed,
+            Verdict verdict,
+            Dossier run,
+            StoryBuilder story) {
         List<Noted> facts = Proofs.facts(verdict);
         if (Checkers.OF_WORKLOADS.stream().anyMatch(checker -> checker.name().equals(subject))) {
             return WorkloadStory.of(blamed, story);
@@ -93,7 +73,8 @@ final class EvidenceStories {
         } else if (subject.equals("convergence") && blamed.size() == 2) {
             return DivergenceStory.of(blamed.get(0), blamed.get(1), story);
         }
-        List<Claim> special = blamed.isEmpty() ? ofHoldsOrOrders(facts, story) : ofLockOrWatch(blamed, story);
+        List<Claim> special =
+                blamed.isEmpty() ? ofHoldsOrOrders(facts, story) : ofLockOrWatch(blamed, story);
         if (!special.isEmpty()) {
             return special;
         }
@@ -108,7 +89,8 @@ final class EvidenceStories {
         return ofChanges(subject, blamed, verdict, story);
     }
 
-    private static List<Claim> ofChanges(String subject, List<Operation> blamed, Verdict verdict, StoryBuilder story) {
+    private static List<Claim> ofChanges(
+            String subject, List<Operation> blamed, Verdict verdict, StoryBuilder story) {
         List<Noted> facts = Proofs.facts(verdict);
         List<Operation> changes = blamed.stream()
                 .filter(one -> one.ok() && !one.isRead() && one.servedBy() != null)

@@ -2,7 +2,6 @@ package dev.anachron.explain;
 
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.NodeException;
-import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.Noted;
 
@@ -25,7 +24,8 @@ final class ExceptionStory {
         story.add(new NodeClaim.Threw(endNanos, thrown));
         // The crash is also in the trace as a fault, with the same sentence.
         return story.end(facts.isEmpty() ? 0 : facts.get(0).atNanos(), endNanos, null).stream()
-                .filter(claim -> !(claim instanceof Step.Fault fault && fault.event().description().type() == FaultType.EXCEPTION))
+                .filter(claim -> !(claim instanceof Step.Fault fault
+                        && fault.event().description().type() == FaultType.EXCEPTION))
                 .toList();
     }
 }

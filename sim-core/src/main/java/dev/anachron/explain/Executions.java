@@ -1,29 +1,28 @@
 package dev.anachron.explain;
 
-import java.util.ArrayList;
-import dev.anachron.trace.CausalGraph;
 import dev.anachron.base.Command;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.Described;
-import dev.anachron.spi.Fact;
-import java.util.List;
-import java.util.Map;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
+import dev.anachron.base.Version;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Routed;
-import dev.anachron.trace.TraceEvent.Sent;
-import java.util.SortedMap;
-import java.util.stream.Stream;
+import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
-import java.util.TreeMap;
-import dev.anachron.base.Version;
-
+import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Invoked;
-import dev.anachron.spi.Message;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the requests for one object that got several versions, by the facts of nodes or else by their answers. */
 final class Executions {
@@ -62,14 +61,19 @@ final class Executions {
     Executions(String key, NodeId server, long untilNanos, Trace trace) {
         this.key = key;
         this.server = server;
-        this.byAnswers = !trace.events().hasNoted(Fact.Apply.class) && !trace.events().hasNoted(Fact.Written.class);
-        trace.events().stream().takeWhile(event -> event.atNanos() <= untilNanos).forEach(this::take);
+        this.byAnswers = !trace.events().hasNoted(Fact.Apply.class)
+                && !trace.events().hasNoted(Fact.Written.class);
+        trace.events().stream()
+                .takeWhile(event -> event.atNanos() <= untilNanos)
+                .forEach(this::take);
         applied.values().stream().filter(entries -> entries.size() > 1).forEach(this::assign);
     }
 
     /** In the order in which they began. */
     List<Attempts> repeated() {
-        return bySerial.values().stream().filter(one -> one.executions.size() > 1).toList();
+        return bySerial.values().stream()
+                .filter(one -> one.executions.size() > 1)
+                .toList();
     }
 
     private void take(TraceEvent event) {
@@ -83,23 +87,35 @@ final class Executions {
                 its.arrivals.add(got);
                 arrived.put(List.of(got.to(), request.client(), request.command()), its);
             }
-        } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Written written && !written.command().conditional()) {
-            // A conditional command may get a version in each ballot, and still takes effect only once.
-            add(arrived.get(List.of(noted.node(), written.client(), written.command())),
+        } else if (event instanceof Noted noted
+                && noted.fact() instanceof Fact.Written written
+                && !written.command().conditional()) {
+            // A conditional command may get a version in each ballot, and still takes effect only
+            // once.
+            add(
+                    arrived.get(List.of(noted.node(), written.client(), written.command())),
                     new Execution(noted, noted.node(), written.version()));
-        } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Apply apply
-                && noted.node().equals(server) && apply.effective() && changes(apply.command())) {
-            applied.computeIfAbsent(apply.content(), unused -> new TreeMap<>()).putIfAbsent(apply.entry(), noted);
+        } else if (event instanceof Noted noted
+                && noted.fact() instanceof Fact.Apply apply
+                && noted.node().equals(server)
+                && apply.effective()
+                && changes(apply.command())) {
+            applied.computeIfAbsent(apply.content(), unused -> new TreeMap<>())
+                    .putIfAbsent(apply.entry(), noted);
         }
     }
 
     private void takeSent(Sent sent) {
         Integer operation = current.get(sent.from());
         NodeId client = sent.message() instanceof Routed routed ? routed.beyond() : sent.to();
-        Message message = sent.message() instanceof Routed routed ? routed.response() : sent.message();
+        Message message =
+                sent.message() instanceof Routed routed ? routed.response() : sent.message();
         if (message instanceof Request request && operation != null && changes(request.command())) {
-            bySerial.computeIfAbsent(List.of(request.client(), request.serial()), unused -> new Attempts(operation))
-                    .requests.add(sent);
+            bySerial.computeIfAbsent(
+                            List.of(request.client(), request.serial()),
+                            unused -> new Attempts(operation))
+                    .requests
+                    .add(sent);
         } else if (message instanceof Response.Done done) {
             Attempts its = bySerial.get(List.<Object>of(client, done.serial()));
             if (its != null) {
@@ -122,13 +138,16 @@ final class Executions {
                 .toList();
         if (requests.size() == 1) {
             long beganNanos = requests.get(0).requests.get(0).atNanos();
-            entries.forEach((entry, noted) ->
-                    add(noted.atNanos() >= beganNanos ? requests.get(0) : null, new Execution(noted, server, entry)));
+            entries.forEach((entry, noted) -> add(
+                    noted.atNanos() >= beganNanos ? requests.get(0) : null,
+                    new Execution(noted, server, entry)));
         }
     }
 
     private static void add(@Nullable Attempts request, Execution execution) {
-        if (request != null && request.executions.stream().noneMatch(one -> one.version().equals(execution.version()))) {
+        if (request != null
+                && request.executions.stream()
+                        .noneMatch(one -> one.version().equals(execution.version()))) {
             request.executions.add(execution);
         }
     }

@@ -1,54 +1,16 @@
 package dev.anachron.explain;
 
-import dev.anachron.check.lock.MutualExclusion;
-
-import dev.anachron.spi.Fact;
-import dev.anachron.check.measure.BelatedWrites;
-
-import dev.anachron.base.Shards;
-import dev.anachron.base.Value;
-import dev.anachron.base.Version;
 import dev.anachron.check.Checkers;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.coordination.Wakings;
-import dev.anachron.check.invariant.Durability;
-import dev.anachron.check.invariant.NoExceptions;
-import dev.anachron.check.lock.FencedWrites;
-import dev.anachron.check.measure.EmptyReads;
-import dev.anachron.check.measure.ReturnedItems;
 import dev.anachron.check.measure.Waits;
-import dev.anachron.check.observed.ObservedStaleness;
-import dev.anachron.check.order.WriteOrder;
-import dev.anachron.check.staleness.CommitTimes;
-import dev.anachron.check.staleness.ReadStaleness;
-import dev.anachron.check.staleness.Staleness;
-import dev.anachron.check.txn.IsolationChecker;
-import dev.anachron.history.History;
-import dev.anachron.history.Operation;
-import dev.anachron.spi.Request;
-import dev.anachron.trace.Reason;
-import dev.anachron.trace.Span;
-import dev.anachron.trace.Storm;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.TraceEvent.Input;
-import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Finds the story of a broken promise. The evidence of its verdict is the subject. What happened is followed back along its
@@ -68,7 +30,8 @@ public final class Explanation {
         if (verdict.status() != Status.INVALID) {
             return List.of();
         }
-        Causes causes = Waits.isAbout(subject) ? WaitStories.ofToldWaits(subject, run, found) : found;
+        Causes causes =
+                Waits.isAbout(subject) ? WaitStories.ofToldWaits(subject, run, found) : found;
         List<Claim> claims = new ArrayList<>(TransactionStories.of(subject, verdict, run, causes));
         if (claims.isEmpty() && Waits.isAbout(subject)) {
             claims.addAll(WaitStories.ofWaits(subject, run, causes));
@@ -80,21 +43,21 @@ public final class Explanation {
             claims.addAll(LimitStories.of(subject, run, causes));
         }
         if (!claims.isEmpty()) {
-            NeededFaults.cause(claims.stream().mapToLong(Claim::atNanos).max().orElseThrow(), run, causes)
+            NeededFaults.cause(
+                            claims.stream().mapToLong(Claim::atNanos).max().orElseThrow(),
+                            run,
+                            causes)
                     .ifPresent(claims::add);
             boolean isTold = claims.stream()
                     .anyMatch(claim -> claim instanceof OutageClaim.Outage
                             || claim instanceof Conclusion.Returned);
             LargestBreach.of(verdict, run)
-                    .filter(remark -> !isTold && !LargestBreach.isAboutNeedlessFault(remark, claims, causes))
+                    .filter(remark ->
+                            !isTold && !LargestBreach.isAboutNeedlessFault(remark, claims, causes))
                     .ifPresent(claims::add);
         }
         return List.copyOf(claims);
     }
-
-
-
-
 
     /** The first steps of the clients of a coordination service, whether or not a promise broke. */
     public static List<Claim> ofSessions(Dossier run) {
@@ -121,19 +84,4 @@ public final class Explanation {
                                 .anyMatch(checker -> checker.name().equals(subject)))
                 && Wakings.possible(run);
     }
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
 }

@@ -1,13 +1,12 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.Command;
-import dev.anachron.spi.Fact;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.base.SimTime;
-import dev.anachron.spi.Znodes;
-
 import dev.anachron.check.invariant.Roles;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Znodes;
+import dev.anachron.trace.TraceEvent.Noted;
 
 /** The words for a fact that a node noted. */
 record FactSentences(Notation say) {
@@ -31,13 +30,19 @@ record FactSentences(Notation say) {
             return node + " took this to be chosen for instance "
                     + chosen.proposal().position() + ": " + chosen.value().text();
         } else if (fact instanceof Fact.Accepted accepted) {
-            return node + " accepted " + accepted.value().text() + " for instance " + accepted.proposal().position() + " in " + say.era() + " " + accepted.proposal().epoch();
+            return node + " accepted " + accepted.value().text() + " for instance "
+                    + accepted.proposal().position() + " in " + say.era() + " "
+                    + accepted.proposal().epoch();
         } else if (fact instanceof Fact.Commit commit) {
             return node + " committed its log up to index " + commit.index();
         } else if (fact instanceof Fact.Recover recover) {
-            return node + (recover.lastIndex() == 0 ? " found no entry on its disk" : " found its log on its disk up to index " + recover.lastIndex());
+            return node
+                    + (recover.lastIndex() == 0
+                            ? " found no entry on its disk"
+                            : " found its log on its disk up to index " + recover.lastIndex());
         } else if (fact instanceof Fact.Served served) {
-            return node + " answered a read of " + say.name(served.client()) + " from " + served.how().prose();
+            return node + " answered a read of " + say.name(served.client()) + " from "
+                    + served.how().prose();
         } else if (fact instanceof Fact.Truncate truncate) {
             return node + " removed the end of its log from index " + truncate.fromIndex() + " on";
         } else if (fact instanceof Fact.Snapshot snapshot) {
@@ -46,11 +51,13 @@ record FactSentences(Notation say) {
             return "By its own clock, " + node + " took a step in the change of the ring: it "
                     + ring.step().words();
         } else if (fact instanceof Fact.Event event) {
-            return node + switch (event.kind()) {
-                case WORKS -> " took a step of its own";
-                case SENDS -> " sent a message";
-                case RECEIVES -> " received a message";
-            } + " at logical time " + event.time();
+            return node
+                    + switch (event.kind()) {
+                        case WORKS -> " took a step of its own";
+                        case SENDS -> " sent a message";
+                        case RECEIVES -> " received a message";
+                    }
+                    + " at logical time " + event.time();
         } else if (fact instanceof Fact.SessionEnds end) {
             return node + " counted " + SimTime.length(end.silentNanos())
                     + " without a sign of life from " + say.name(Znodes.client(end.session()))

@@ -1,24 +1,22 @@
 package dev.anachron.explain;
 
-import java.util.ArrayList;
-import dev.anachron.trace.BrokenRule;
-import dev.anachron.spi.Fact;
-import java.util.List;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.anachron.spi.Request;
 import dev.anachron.check.invariant.Roles;
-import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.trace.Span;
-import dev.anachron.spi.StepRule;
-import java.util.stream.Stream;
-import dev.anachron.trace.Trace;
-
-import dev.anachron.explain.ConsensusClaim.Quorum;
-import dev.anachron.explain.ConsensusClaim.Proposed;
 import dev.anachron.explain.ConsensusClaim.Disagreed;
+import dev.anachron.explain.ConsensusClaim.Proposed;
+import dev.anachron.explain.ConsensusClaim.Quorum;
 import dev.anachron.explain.ConsensusClaim.RuleBroken;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
+import dev.anachron.spi.StepRule;
+import dev.anachron.trace.BrokenRule;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The story of a broken invariant or rule: the facts that contradict it, and the decision that led to them. */
 final class FactStory {
@@ -39,10 +37,17 @@ final class FactStory {
         long endNanos = shown.stream().mapToLong(Noted::atNanos).max().orElseThrow();
         Noted first = shown.get(0);
         Noted last = shown.get(shown.size() - 1);
-        boolean disagree = shown.size() == 2 && shown.stream().allMatch(noted -> noted.fact() instanceof Fact.Chosen || noted.fact() instanceof Fact.Apply);
+        boolean disagree = shown.size() == 2
+                && shown.stream()
+                        .allMatch(noted -> noted.fact() instanceof Fact.Chosen
+                                || noted.fact() instanceof Fact.Apply);
         FactStory teller = new FactStory(story);
-        return teller.end(shown, shown.size() == 1 ? teller.ofOne(last) : teller.ofTwo(first, last),
-                disagree ? new Disagreed(endNanos, first, last) : new Conclusion.Broken(endNanos, shown));
+        return teller.end(
+                shown,
+                shown.size() == 1 ? teller.ofOne(last) : teller.ofTwo(first, last),
+                disagree
+                        ? new Disagreed(endNanos, first, last)
+                        : new Conclusion.Broken(endNanos, shown));
     }
 
     /** Tells of the step that broke the rule with this name. */
@@ -57,11 +62,22 @@ final class FactStory {
     private List<Claim> ofRule(StepRule rule, BrokenRule broken) {
         // A rule's check sees facts before a slow disk lets them into the trace.
         List<Noted> shown = broken.facts().stream()
-                .flatMap(seen -> story.trace().of(Noted.class).filter(noted -> noted.atNanos() >= seen.atNanos() && noted.node().equals(seen.node()) && noted.fact().equals(seen.fact())).limit(1))
+                .flatMap(seen -> story.trace()
+                        .of(Noted.class)
+                        .filter(noted -> noted.atNanos() >= seen.atNanos()
+                                && noted.node().equals(seen.node())
+                                && noted.fact().equals(seen.fact()))
+                        .limit(1))
                 .toList();
-        boolean known = !shown.isEmpty() && shown.size() == broken.facts().size() && !story.trace().shards().divided();
-        List<? extends Claim> steps = known ? ofStep(rule, shown.get(0), shown.get(shown.size() - 1)) : List.of();
-        return end(shown, steps, new RuleBroken(broken.atNanos(), rule, steps.isEmpty() ? broken.step() : ""));
+        boolean known = !shown.isEmpty()
+                && shown.size() == broken.facts().size()
+                && !story.trace().shards().divided();
+        List<? extends Claim> steps =
+                known ? ofStep(rule, shown.get(0), shown.get(shown.size() - 1)) : List.of();
+        return end(
+                shown,
+                steps,
+                new RuleBroken(broken.atNanos(), rule, steps.isEmpty() ? broken.step() : ""));
     }
 
     private List<? extends Claim> ofStep(StepRule rule, Noted first, Noted last) {
@@ -72,13 +88,25 @@ final class FactStory {
             case ELECTION_RESTRICTION -> list(votes.forOlderLog(last));
             case ELECTED_BY_QUORUM -> votes.ofRivals(List.of(last));
             case COMMITTED_ON_QUORUM, COMMITTED_IN_OWN_TERM -> ofCommit(first, last);
-            case ACKNOWLEDGED_ENTRIES_STAY -> last.fact() instanceof Fact.Recover ? list(new DiskSteps(facts).forgot(first, last)) : list(logs.removal(last));
-            case PROMISES_NEVER_FALL -> !first.equals(last) && first.fact() instanceof Fact.Accepted && last.fact() instanceof Fact.Accepted
-                    ? List.of(proposals.brokePromise(last, BallotSteps.ballot(first), first.atNanos())) : List.of();
-            case SAFE_PROPOSALS -> last.fact() instanceof Fact.Role ? List.of(proposals.sameBallot(first, last)) : ofTwo(first, last);
+            case ACKNOWLEDGED_ENTRIES_STAY ->
+                last.fact() instanceof Fact.Recover
+                        ? list(new DiskSteps(facts).forgot(first, last))
+                        : list(logs.removal(last));
+            case PROMISES_NEVER_FALL ->
+                !first.equals(last)
+                                && first.fact() instanceof Fact.Accepted
+                                && last.fact() instanceof Fact.Accepted
+                        ? List.of(proposals.brokePromise(
+                                last, BallotSteps.ballot(first), first.atNanos()))
+                        : List.of();
+            case SAFE_PROPOSALS ->
+                last.fact() instanceof Fact.Role
+                        ? List.of(proposals.sameBallot(first, last))
+                        : ofTwo(first, last);
             case CHOSEN_BY_QUORUM -> List.of(ballots(last).quorum(last));
             case ONE_STATE_PER_POSITION -> list(logs.restored(last).or(() -> logs.restored(first)));
-            case READS_SEE_COMMITS, READS_CONFIRMED_BY_QUORUM -> list(logs.ofRead(last, askedNanos(last)));
+            case READS_SEE_COMMITS, READS_CONFIRMED_BY_QUORUM ->
+                list(logs.ofRead(last, askedNanos(last)));
             case TERMS_NEVER_FALL, TRUE_MATCH_INDEX, SAFE_RECONFIGURATION -> List.of();
         };
     }
@@ -89,18 +117,27 @@ final class FactStory {
 
     private long askedNanos(Noted answer) {
         Fact.Served served = (Fact.Served) answer.fact();
-        return story.trace().of(Sent.class)
-                .filter(sent -> sent.message() instanceof Request request && request.client().equals(served.client()) && request.serial() == served.serial())
-                .findFirst().map(Sent::atNanos).orElse(0L);
+        return story.trace()
+                .of(Sent.class)
+                .filter(sent -> sent.message() instanceof Request request
+                        && request.client().equals(served.client())
+                        && request.serial() == served.serial())
+                .findFirst()
+                .map(Sent::atNanos)
+                .orElse(0L);
     }
 
     private List<Claim> ofCommit(Noted commit, Noted last) {
-        Fact.Append entry = commit.fact() instanceof Fact.Commit up ? facts.before(commit, commit.node()).entry(up.index()) : Contents.entry(commit.fact());
+        Fact.Append entry = commit.fact() instanceof Fact.Commit up
+                ? facts.before(commit, commit.node()).entry(up.index())
+                : Contents.entry(commit.fact());
         return entry == null ? List.of() : logs.ofLost(entry, last.atNanos(), false);
     }
 
     private List<Claim> ofOne(Noted noted) {
-        return noted.fact() instanceof Fact.Truncate ? list(logs.removal(noted)) : list(logs.outOfOrder(noted));
+        return noted.fact() instanceof Fact.Truncate
+                ? list(logs.removal(noted))
+                : list(logs.outOfOrder(noted));
     }
 
     private List<Claim> ofTwo(Noted first, Noted last) {
@@ -113,26 +150,42 @@ final class FactStory {
         } else if (one == null || other == null) {
             return List.of();
         } else if (story.trace().events().hasNoted(Fact.Accepted.class)) {
-            return one.content().equals(other.content()) ? List.of() : ballots(last).of(one.content(), other.content());
+            return one.content().equals(other.content())
+                    ? List.of()
+                    : ballots(last).of(one.content(), other.content());
         } else if (one.equals(other)) {
             return ofKept(last, 1).or(() -> ofKept(first, 1)).orElse(List.of());
         }
-        List<Noted> rivals = leaders(last.atNanos()).filter(noted -> NodeFacts.epoch(noted) == one.entry().epoch()).toList();
-        if (one.entry().equals(other.entry()) && rivals.stream().map(Noted::node).distinct().count() > 1) {
+        List<Noted> rivals = leaders(last.atNanos())
+                .filter(noted -> NodeFacts.epoch(noted) == one.entry().epoch())
+                .toList();
+        if (one.entry().equals(other.entry())
+                && rivals.stream().map(Noted::node).distinct().count() > 1) {
             return new VoteSteps(facts).ofRivals(rivals);
         }
         Noted older = other.entry().epoch() < one.entry().epoch() ? last : first;
-        return ofKept(last, 0).or(() -> ofKept(first, 0)).or(() -> Stream.of(last, first).flatMap(noted -> logs.misplaced(noted, one.entry().position()).stream()).findFirst().map(wrong -> List.<Claim>of(wrong)))
-.orElseGet(() -> logs.ofLost(Contents.entry(older), last.atNanos(), false));
+        return ofKept(last, 0)
+                .or(() -> ofKept(first, 0))
+                .or(() -> Stream.of(last, first)
+                        .flatMap(noted -> logs.misplaced(noted, one.entry().position()).stream())
+                        .findFirst()
+                        .map(wrong -> List.<Claim>of(wrong)))
+                .orElseGet(() -> logs.ofLost(Contents.entry(older), last.atNanos(), false));
     }
 
     /** Tells where an entry came from that a node should have removed; it is this far before the entry of the fact. */
     private Optional<List<Claim>> ofKept(Noted noted, int before) {
-        return Optional.ofNullable(facts.before(noted, noted.node()).entry(Contents.entry(noted).entry().position() - before))
+        return Optional.ofNullable(facts.before(noted, noted.node())
+                        .entry(Contents.entry(noted).entry().position() - before))
                 .flatMap(entry -> logs.kept(noted, entry))
                 .map(kept -> Stream.<Claim>concat(
-                        facts.upTo(noted).filter(one -> one.node().equals(noted.node()) && one.fact().equals(kept.entry())).limit(1).map(one -> new Step.Stated(one.atNanos(), one)),
-                        Stream.of(kept)).toList());
+                                facts.upTo(noted)
+                                        .filter(one -> one.node().equals(noted.node())
+                                                && one.fact().equals(kept.entry()))
+                                        .limit(1)
+                                        .map(one -> new Step.Stated(one.atNanos(), one)),
+                                Stream.of(kept))
+                        .toList());
     }
 
     private BallotSteps ballots(Noted last) {
@@ -140,12 +193,15 @@ final class FactStory {
     }
 
     private Stream<Noted> leaders(long untilNanos) {
-        return story.timeline().leaderships().stream().map(Span::began).filter(noted -> noted.atNanos() <= untilNanos);
+        return story.timeline().leaderships().stream()
+                .map(Span::began)
+                .filter(noted -> noted.atNanos() <= untilNanos);
     }
 
     private List<Claim> end(List<Noted> shown, List<? extends Claim> steps, Claim conclusion) {
         if (steps.stream().noneMatch(Proposed.class::isInstance)) {
-            StoryBuilder.last(leaders(conclusion.atNanos()).toList(), LEADERS_AT_MOST).forEach(story::state);
+            StoryBuilder.last(leaders(conclusion.atNanos()).toList(), LEADERS_AT_MOST)
+                    .forEach(story::state);
         }
         steps.forEach(story::add);
         if (steps.stream().noneMatch(Quorum.class::isInstance)) {
@@ -154,8 +210,13 @@ final class FactStory {
         if (steps.isEmpty()) {
             shown.forEach(story::goBackFrom);
         }
-        long sinceNanos = Stream.concat(shown.stream().map(Noted::atNanos), steps.stream().map(Claim::atNanos)).reduce(conclusion.atNanos(), Math::min);
-        return Stream.concat(story.end(sinceNanos, conclusion.atNanos(), null).stream(), Stream.of(conclusion)).toList();
+        long sinceNanos = Stream.concat(
+                        shown.stream().map(Noted::atNanos), steps.stream().map(Claim::atNanos))
+                .reduce(conclusion.atNanos(), Math::min);
+        return Stream.concat(
+                        story.end(sinceNanos, conclusion.atNanos(), null).stream(),
+                        Stream.of(conclusion))
+                .toList();
     }
 
     /** Tells how several nodes came to lead one epoch. */
@@ -171,6 +232,7 @@ final class FactStory {
                         && vote.candidate().equals(election.node())
                         && vote.epoch() == NodeFacts.epoch(election)
                         && !noted.node().equals(election.node())
-                        && (noted.atNanos() < election.atNanos() || noted.cause() <= election.cause()));
+                        && (noted.atNanos() < election.atNanos()
+                                || noted.cause() <= election.cause()));
     }
 }

@@ -1,13 +1,13 @@
 package dev.anachron.explain;
 
-import java.util.function.Function;
-
 import dev.anachron.base.Enumerations;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import java.util.Optional;
 import dev.anachron.base.SimTime;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Names the faults that other runs have confirmed as the cause of a story. */
@@ -23,36 +23,48 @@ record FaultSummary(Notation say) implements Summary {
     @Override
     public Optional<String> cause(List<Claim> claims) {
         Claims story = new Claims(claims);
-        return Optional.of(faults(story)).filter(faults -> !faults.isEmpty()).map(Enumerations::all);
+        return Optional.of(faults(story))
+                .filter(faults -> !faults.isEmpty())
+                .map(Enumerations::all);
     }
-
 
     /** A clause about a mechanism, with the faults that led to it: by their labels, or by their kinds if those are long. */
     String appendedTo(String mechanism, Claims story) {
         List<String> labels = names(story, strike -> strike.description().label());
-        List<String> names = String.join("", labels).length() > LETTERS_AT_MOST ? names(story, strike -> strike.description().type().noun()) : labels;
-        return names.isEmpty() ? mechanism : mechanism + (labels.size() == 1 ? " (fault: " : " (faults: ") + Enumerations.first(FAULTS_AT_MOST, names) + ")";
+        List<String> names = String.join("", labels).length() > LETTERS_AT_MOST
+                ? names(story, strike -> strike.description().type().noun())
+                : labels;
+        return names.isEmpty()
+                ? mechanism
+                : mechanism + (labels.size() == 1 ? " (fault: " : " (faults: ")
+                        + Enumerations.first(FAULTS_AT_MOST, names) + ")";
     }
 
     private List<String> names(Claims story, Function<FaultChanged, String> name) {
         return way(story)
-                .flatMap(way -> Stream.concat(way.clocks().stream().map(node -> "wrong clock of " + say.name(node)), way.faults().stream().map(name)))
+                .flatMap(way -> Stream.concat(
+                        way.clocks().stream().map(node -> "wrong clock of " + say.name(node)),
+                        way.faults().stream().map(name)))
                 .distinct()
                 .toList();
     }
 
     private static Stream<Conclusion.Cause.Way> way(Claims story) {
-        return story.all(Conclusion.Cause.class).flatMap(cause -> cause.ways().stream().limit(1));
+        return story.all(Conclusion.Cause.class)
+                .flatMap(cause -> cause.ways().stream().limit(1));
     }
 
     private List<String> faults(Claims story) {
         List<String> all = way(story)
                 .flatMap(way -> Stream.concat(
-                        way.clocks().stream().map(node -> "the clock of " + say.name(node) + " was wrong"),
+                        way.clocks().stream()
+                                .map(node -> "the clock of " + say.name(node) + " was wrong"),
                         way.faults().stream().map(this::clause)))
                 .distinct()
                 .toList();
-        return all.size() <= FAULTS_AT_MOST ? all : List.of(all.get(0), all.get(1), "further faults struck");
+        return all.size() <= FAULTS_AT_MOST
+                ? all
+                : List.of(all.get(0), all.get(1), "further faults struck");
     }
 
     private String clause(FaultChanged strike) {

@@ -6,6 +6,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.TraceEvent.Sent;
+
 import java.util.List;
 import java.util.Optional;
 

@@ -1,18 +1,19 @@
 package dev.anachron.explain;
 
-import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.DescriptionSearch;
-import dev.anachron.spi.Fact;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import java.util.Optional;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.RoleSpan;
-import dev.anachron.trace.TraceEvent.Sent;
-import java.util.Set;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Tells of a node that still led after another one had taken over, and whether it had heard of that. */
@@ -40,14 +41,19 @@ final class FormerLeader {
     }
 
     /** The first message after an election that came from the winner or named its epoch. */
-    private static Optional<Delivered> news(NodeId node, Noted election, long untilNanos, Trace trace) {
+    private static Optional<Delivered> news(
+            NodeId node, Noted election, long untilNanos, Trace trace) {
         Fact.Role role = (Fact.Role) election.fact();
         Set<Long> telling = new TreeSet<>();
         for (TraceEvent event : trace.events()) {
             if (event.atNanos() >= untilNanos) {
                 break;
-            } else if (event instanceof Sent sent && sent.atNanos() >= election.atNanos() && sent.to().equals(node)
-                    && (sent.from().equals(election.node()) || DescriptionSearch.saysNumber(sent.message(), role.era(), role.epoch()))) {
+            } else if (event instanceof Sent sent
+                    && sent.atNanos() >= election.atNanos()
+                    && sent.to().equals(node)
+                    && (sent.from().equals(election.node())
+                            || DescriptionSearch.saysNumber(
+                                    sent.message(), role.era(), role.epoch()))) {
                 telling.add(sent.id());
             } else if (event instanceof Delivered message && telling.contains(message.id())) {
                 return Optional.of(message);

@@ -1,13 +1,13 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.Delivered;
-import java.util.List;
-import dev.anachron.spi.Message;
 import dev.anachron.base.NodeId;
+import dev.anachron.spi.Message;
+import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
 import dev.anachron.trace.TraceEvent.Sent;
+import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A claim about the {@link OralMessage oral messages} of one instance. */
 public sealed interface GeneralsClaim extends Claim {
@@ -17,11 +17,19 @@ public sealed interface GeneralsClaim extends Claim {
      * @param heard the order that he passed on; null for the commander
      * @param omitted the generals who should have got it, and to whom he sent nothing
      */
-    record Passed(long atNanos, NodeId general, long instance, @Nullable Delivered heard, List<Sent> orders, List<NodeId> omitted)
+    record Passed(
+            long atNanos,
+            NodeId general,
+            long instance,
+            @Nullable Delivered heard,
+            List<Sent> orders,
+            List<NodeId> omitted)
             implements GeneralsClaim {
         /** Whether all got the same order, and the one that he had heard. */
         boolean isLoyal() {
-            Stream<Message> all = Stream.concat(orders.stream().map(Sent::message), Stream.ofNullable(heard).map(Delivered::message));
+            Stream<Message> all = Stream.concat(
+                    orders.stream().map(Sent::message),
+                    Stream.ofNullable(heard).map(Delivered::message));
             return omitted.isEmpty() && all.map(GeneralsStory::plan).distinct().count() == 1;
         }
     }
@@ -34,6 +42,12 @@ public sealed interface GeneralsClaim extends Claim {
      * @param late the number of reports that came afterwards
      * @param deeper whether reports of reports counted, too
      */
-    record Decided(long atNanos, Noted decision, List<Delivered> reports, List<NodeId> silent, long late, boolean deeper)
+    record Decided(
+            long atNanos,
+            Noted decision,
+            List<Delivered> reports,
+            List<NodeId> silent,
+            long late,
+            boolean deeper)
             implements GeneralsClaim {}
 }

@@ -1,22 +1,22 @@
 package dev.anachron.explain;
 
-import java.util.ArrayList;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.Described;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.OralMessage;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.Message;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.spi.Message;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.base.OralMessage;
-import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Set;
-import java.util.stream.Stream;
-import dev.anachron.trace.TraceEvent;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The story of wrong decisions by oral messages: who altered the order, and what each lieutenant had heard. */
 final class GeneralsStory {
@@ -57,14 +57,19 @@ final class GeneralsStory {
         story.add(passed(sent.get(0).atNanos(), List.of(commander), null));
         tellTraitors(endNanos);
         for (Noted decision : decisions) {
-            story.add(decision.node().equals(commander) ? new Step.Stated(decision.atNanos(), decision) : decided(decision));
+            story.add(
+                    decision.node().equals(commander)
+                            ? new Step.Stated(decision.atNanos(), decision)
+                            : decided(decision));
         }
-        return story.end(sent.get(0).atNanos(), endNanos, new Conclusion.Broken(endNanos, decisions));
+        return story.end(
+                sent.get(0).atNanos(), endNanos, new Conclusion.Broken(endNanos, decisions));
     }
 
     /** Tells the first lie of each lieutenant. One who has decided passes nothing on any more, which is no lie. */
     private void tellTraitors(long untilNanos) {
-        int longest = story.trace().of(Sent.class)
+        int longest = story.trace()
+                .of(Sent.class)
                 .filter(one -> one.message() instanceof OralMessage)
                 .mapToInt(one -> path(one.message()).size())
                 .max()
@@ -77,8 +82,13 @@ final class GeneralsStory {
         }
         Set<NodeId> told = new TreeSet<>();
         for (Delivered heard : delivered) {
-            List<NodeId> path = Stream.concat(path(heard.message()).stream(), Stream.of(heard.to())).toList();
-            if (path.size() <= longest && heard.atNanos() < Math.min(untilNanos, decidedNanos.getOrDefault(heard.to(), untilNanos))) {
+            List<NodeId> path = Stream.concat(path(heard.message()).stream(), Stream.of(heard.to()))
+                    .toList();
+            if (path.size() <= longest
+                    && heard.atNanos()
+                            < Math.min(
+                                    untilNanos,
+                                    decidedNanos.getOrDefault(heard.to(), untilNanos))) {
                 GeneralsClaim.Passed passed = passed(heard.atNanos(), path, heard);
                 if (!passed.isLoyal() && told.add(heard.to())) {
                     story.add(passed);
@@ -87,10 +97,14 @@ final class GeneralsStory {
         }
     }
 
-    private GeneralsClaim.Passed passed(long atNanos, List<NodeId> path, @Nullable Delivered heard) {
-        List<Sent> orders = sent.stream().filter(one -> path(one.message()).equals(path)).toList();
-        List<NodeId> omitted = allBut(Stream.concat(path.stream(), orders.stream().map(Sent::to)));
-        return new GeneralsClaim.Passed(atNanos, path.get(path.size() - 1), instance, heard, orders, omitted);
+    private GeneralsClaim.Passed passed(
+            long atNanos, List<NodeId> path, @Nullable Delivered heard) {
+        List<Sent> orders =
+                sent.stream().filter(one -> path(one.message()).equals(path)).toList();
+        List<NodeId> omitted =
+                allBut(Stream.concat(path.stream(), orders.stream().map(Sent::to)));
+        return new GeneralsClaim.Passed(
+                atNanos, path.get(path.size() - 1), instance, heard, orders, omitted);
     }
 
     private Claim decided(Noted decision) {
@@ -103,14 +117,25 @@ final class GeneralsStory {
                 deeper |= one.number() < decision.cause();
             }
         }
-        List<Delivered> reports = bySender.values().stream().filter(one -> one.number() < decision.cause()).toList();
-        List<NodeId> silent = allBut(Stream.concat(Stream.of(decision.node()), reports.stream().map(Delivered::from)));
-        return new GeneralsClaim.Decided(decision.atNanos(), decision, reports, silent, (long) bySender.size() - reports.size(), deeper);
+        List<Delivered> reports = bySender.values().stream()
+                .filter(one -> one.number() < decision.cause())
+                .toList();
+        List<NodeId> silent = allBut(
+                Stream.concat(Stream.of(decision.node()), reports.stream().map(Delivered::from)));
+        return new GeneralsClaim.Decided(
+                decision.atNanos(),
+                decision,
+                reports,
+                silent,
+                (long) bySender.size() - reports.size(),
+                deeper);
     }
 
     private List<NodeId> allBut(Stream<NodeId> generals) {
         List<NodeId> some = generals.toList();
-        return story.part.shard().nodes().stream().filter(node -> !some.contains(node)).toList();
+        return story.part.shard().nodes().stream()
+                .filter(node -> !some.contains(node))
+                .toList();
     }
 
     private static List<NodeId> path(Message order) {

@@ -1,9 +1,10 @@
 package dev.anachron.explain;
 
-import java.util.List;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+
+import java.util.List;
 
 /**
  * The newest version of an object at one node.

@@ -9,6 +9,7 @@ import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

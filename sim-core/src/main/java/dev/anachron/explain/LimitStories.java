@@ -1,33 +1,34 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.AppliedEntries;
-import dev.anachron.check.txn.BankChecker;
-import dev.anachron.check.measure.BehindFor;
+import dev.anachron.base.Value;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Checkers;
-import java.util.Comparator;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.lock.FencedWrites;
-import dev.anachron.check.linearizability.Linearizable;
-import java.util.List;
-import java.util.Map;
-import dev.anachron.check.lock.MutualExclusion;
-import dev.anachron.history.Operation;
 import dev.anachron.check.Operations;
-import java.util.Optional;
-import dev.anachron.history.Outcome;
-import dev.anachron.check.staleness.ReadStaleness;
-import dev.anachron.trace.Reason;
-import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.check.staleness.Staleness;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
-import java.util.stream.Stream;
+import dev.anachron.check.linearizability.Linearizable;
+import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.check.lock.MutualExclusion;
+import dev.anachron.check.measure.BehindFor;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
+import dev.anachron.check.txn.BankChecker;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+import dev.anachron.trace.AppliedEntries;
+import dev.anachron.trace.Reason;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import dev.anachron.base.Value;
-import dev.anachron.check.Verdict;
+import java.util.stream.Stream;
 
 /** The stories of broken limits whose verdicts have only a number. Each is about an example of what was counted. */
 final class LimitStories {
@@ -41,29 +42,45 @@ final class LimitStories {
         Stream<Operation> operations = run.history().operations().stream();
         int dot = measure.indexOf('.');
         return switch (dot < 0 ? measure : measure.substring(0, dot)) {
-            case "stale-reads", "staleness", "within-versions", "fresh-at", "fresh-after" -> ofExample(stalest(run), measure, story);
-            case "siblings" -> ofExample(operations.filter(one -> siblings(one) > 1).max(Comparator.comparingInt(LimitStories::siblings)), measure, story);
+            case "stale-reads", "staleness", "within-versions", "fresh-at", "fresh-after" ->
+                ofExample(stalest(run), measure, story);
+            case "siblings" ->
+                ofExample(
+                        operations
+                                .filter(one -> siblings(one) > 1)
+                                .max(Comparator.comparingInt(LimitStories::siblings)),
+                        measure,
+                        story);
             case "lost-updates" -> ofPromises(story, new MutualExclusion());
-            case "lost-writes", "lost-items", "lost-additions" -> ofPromises(story, Checkers.DURABILITY);
+            case "lost-writes", "lost-items", "lost-additions" ->
+                ofPromises(story, Checkers.DURABILITY);
             case "k", "delta" -> ofPromises(story, new Linearizable());
             case "surplus-additions" -> ofExample(surplus(run), measure, story);
             case "missing-money" -> ofPromises(story, BankChecker.ALL.toArray(new Checker[0]));
-            case "refused-writes" -> operations
-                    .filter(one -> one.outcome() == Outcome.FAIL && FencedWrites.is(one))
-                    .findFirst()
-                    .map(write -> LockStory.ofRefused(write, story))
-                    .orElse(List.of());
+            case "refused-writes" ->
+                operations
+                        .filter(one -> one.outcome() == Outcome.FAIL && FencedWrites.is(one))
+                        .findFirst()
+                        .map(write -> LockStory.ofRefused(write, story))
+                        .orElse(List.of());
             case "wake-ups", "woken-at-once" -> WatchStory.ofHerd(story);
-            case "messages-per-operation", "server-messages-per-operation" -> ofTraffic(run.trace());
+            case "messages-per-operation", "server-messages-per-operation" ->
+                ofTraffic(run.trace());
             case "converged-after", "ok-fraction", "longest-queue", "election-time" ->
-                run.parts().size() > 1 ? List.of() : WaitStories.ofWaits("unavailable-for", run, causes);
+                run.parts().size() > 1
+                        ? List.of()
+                        : WaitStories.ofWaits("unavailable-for", run, causes);
             case BehindFor.NAME -> run.parts().size() > 1 ? List.of() : ofLag(story);
             default -> List.of();
         };
     }
 
     private static Optional<Operation> stalest(Dossier run) {
-        return Staleness.of(run).stream().filter(ReadStaleness::stale).max(Comparator.comparingInt(ReadStaleness::missedWrites).thenComparingLong(ReadStaleness::staleNanos)).map(ReadStaleness::read);
+        return Staleness.of(run).stream()
+                .filter(ReadStaleness::stale)
+                .max(Comparator.comparingInt(ReadStaleness::missedWrites)
+                        .thenComparingLong(ReadStaleness::staleNanos))
+                .map(ReadStaleness::read);
     }
 
     private static int siblings(Operation read) {
@@ -74,12 +91,24 @@ final class LimitStories {
     private static Optional<Operation> surplus(Dossier run) {
         Map<String, Long> added = new TreeMap<>();
         List<Operation> all = run.history().operations();
-        all.stream().filter(one -> Operations.delta(one) > 0).forEach(one -> added.merge(one.command().key(), Operations.delta(one), Long::sum));
-        return all.stream().filter(one -> one.isRead() && Operations.sum(one) > added.getOrDefault(one.command().key(), Long.MAX_VALUE)).findFirst();
+        all.stream()
+                .filter(one -> Operations.delta(one) > 0)
+                .forEach(one -> added.merge(one.command().key(), Operations.delta(one), Long::sum));
+        return all.stream()
+                .filter(one -> one.isRead()
+                        && Operations.sum(one)
+                                > added.getOrDefault(one.command().key(), Long.MAX_VALUE))
+                .findFirst();
     }
 
-    private static List<Claim> ofExample(Optional<Operation> example, String measure, StoryBuilder story) {
-        return example.map(one -> EvidenceStories.of(measure, Verdict.invalid("", List.of(Evidence.of(one))), story.part, story.causes)).orElse(List.of());
+    private static List<Claim> ofExample(
+            Optional<Operation> example, String measure, StoryBuilder story) {
+        return example.map(one -> EvidenceStories.of(
+                        measure,
+                        Verdict.invalid("", List.of(Evidence.of(one))),
+                        story.part,
+                        story.causes))
+                .orElse(List.of());
     }
 
     /** The story of the first of these promises that is broken. */
@@ -98,7 +127,8 @@ final class LimitStories {
         trace.of(Sent.class).forEach(sent -> byType.merge(sent.message().type(), 1L, Long::sum));
         return byType.entrySet().stream()
                 .max(Comparator.comparingLong(Map.Entry::getValue))
-                .<Claim>map(most -> new NodeClaim.Traffic(trace.endNanos(), trace.events().sent(), most.getKey(), most.getValue()))
+                .<Claim>map(most -> new NodeClaim.Traffic(
+                        trace.endNanos(), trace.events().sent(), most.getKey(), most.getValue()))
                 .stream()
                 .toList();
     }
@@ -112,16 +142,30 @@ final class LimitStories {
         MessageEnds messages = new MessageEnds(story, endNanos);
         for (TraceEvent event : story.trace().events()) {
             messages.take(event);
-            if (event instanceof Sent sent && sent.to().equals(behind.node()) && sent.atNanos() >= behind.sinceNanos()) {
+            if (event instanceof Sent sent
+                    && sent.to().equals(behind.node())
+                    && sent.atNanos() >= behind.sinceNanos()) {
                 messages.follow(sent);
             }
         }
-        messages.ends().stream().filter(messages::isNeeded).limit(PATHS_AT_MOST).forEach(story::add);
-        Reasons.between(story.trace(), Math.max(behind.sinceNanos(), story.trace().lastFaultNanos().orElse(0)), endNanos).stream()
-                .filter(reason -> reason.kind() == Reason.Kind.REFUSES && reason.node().equals(behind.node()) && story.part.shard().nodes().contains(reason.party()))
+        messages.ends().stream()
+                .filter(messages::isNeeded)
+                .limit(PATHS_AT_MOST)
+                .forEach(story::add);
+        Reasons.between(
+                        story.trace(),
+                        Math.max(
+                                behind.sinceNanos(),
+                                story.trace().lastFaultNanos().orElse(0)),
+                        endNanos)
+                .stream()
+                .filter(reason -> reason.kind() == Reason.Kind.REFUSES
+                        && reason.node().equals(behind.node())
+                        && story.part.shard().nodes().contains(reason.party()))
                 .reduce((one, later) -> later)
                 .ifPresent(reason -> story.add(new NodeClaim.Refusal(reason.atNanos(), reason)));
-        story.add(new NodeClaim.Lagging(endNanos, behind.node(), behind.entry(), behind.sinceNanos()));
+        story.add(new NodeClaim.Lagging(
+                endNanos, behind.node(), behind.entry(), behind.sinceNanos()));
         return story.end(behind.sinceNanos(), endNanos, null);
     }
 }

@@ -1,8 +1,6 @@
 package dev.anachron.explain;
 
-import java.util.Collections;
 import dev.anachron.base.Interval;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.Request;
@@ -13,18 +11,18 @@ import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.Saved;
 import dev.anachron.trace.TraceEvent.Sent;
 import dev.anachron.trace.TraceEvent.TimerFired;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for overload and slow work, which causes alone cannot explain: nothing is lost or refused there, it only
@@ -45,7 +43,7 @@ final class Load {
     private static final long COMPARABLE_NANOS = 500 * SimTime.MILLI;
 
     private static final long SLOW_NANOS = 20 * SimTime.MILLI;
- private static final double MUCH_MORE = 1.5;
+    private static final double MUCH_MORE = 1.5;
     private static final int SLOW_NODES_AT_MOST = 5;
 
     private final ClusterTimeline timeline;
@@ -56,13 +54,12 @@ final class Load {
     private final Map<NodeId, Request> latest = new TreeMap<>();
 
     private static final class Node {
-        
 
         /** Inputs whose effects have not been seen yet. One that is urgent may come between. */
         final Deque<Input> working = new ArrayDeque<>();
 
         final List<Path.SlowWork> slow = new ArrayList<>();
- long queueUntilNanos;
+        long queueUntilNanos;
         long queueSinceNanos = SimTime.NEVER;
         long longestWaitNanos;
         long taken;
@@ -81,7 +78,6 @@ final class Load {
     private Node node(NodeId id) {
         return nodes.computeIfAbsent(id, unused -> new Node());
     }
-
 
     /** Work that began in time may end later, but not much later. */
     boolean isOver(TraceEvent next) {
@@ -118,7 +114,7 @@ final class Load {
         }
         node.working.clear();
         long tookNanos = effect.atNanos() - input.atNanos();
-        
+
         if (effect.atNanos() > fromNanos
                 && tookNanos >= threshold(SLOW_NANOS)
                 && timeline.stoppedNanos(id, input.atNanos(), effect.atNanos()) == 0) {
@@ -146,7 +142,7 @@ final class Load {
                         == 0) {
             node.queueSinceNanos = Math.min(node.queueSinceNanos, delivered.arrivedNanos());
             node.queueUntilNanos = delivered.atNanos();
- node.longestWaitNanos = Math.max(node.longestWaitNanos, waitedNanos);
+            node.longestWaitNanos = Math.max(node.longestWaitNanos, waitedNanos);
         }
         if (delivered.message() instanceof Request request) {
             Request last = latest.getOrDefault(request.client(), request);
@@ -158,7 +154,6 @@ final class Load {
                     : 0;
         }
     }
-
 
     private Optional<Path> more(NodeId id, Node node) {
         return node.during.entrySet().stream()
@@ -181,7 +176,9 @@ final class Load {
     }
 
     private long slowNanos(NodeId id, Interval time) {
-        return node(id).slow.stream().mapToLong(work -> time.overlapNanos(work.atNanos(), work.untilNanos())).sum();
+        return node(id).slow.stream()
+                .mapToLong(work -> time.overlapNanos(work.atNanos(), work.untilNanos()))
+                .sum();
     }
 
     /** Whether a node spent most of this time on slow work of its own. */
@@ -195,13 +192,25 @@ final class Load {
                 .filter(id -> 4 * slowNanos(id, time) > time.nanos())
                 .sorted(Comparator.comparingLong(id -> -slowNanos(id, time)))
                 .limit(SLOW_NODES_AT_MOST)
-                .map(id -> Collections.max(node(id).slow, Comparator.comparingLong(work -> time.overlapNanos(work.atNanos(), work.untilNanos()))))
+                .map(id -> Collections.max(
+                        node(id).slow,
+                        Comparator.comparingLong(
+                                work -> time.overlapNanos(work.atNanos(), work.untilNanos()))))
                 .collect(Collectors.toCollection(ArrayList::new));
-        ids.stream().filter(id -> hasQueue(node(id), time)).max(Comparator.comparingLong(id -> node(id).longestWaitNanos)).ifPresent(id -> {
-            Node node = node(id);
-            claims.add(new Path.Queue(fromNanos, toNanos, id, node.longestWaitNanos, node.taken, node.outdated));
-            more(id, node).ifPresent(claims::add);
-        });
+        ids.stream()
+                .filter(id -> hasQueue(node(id), time))
+                .max(Comparator.comparingLong(id -> node(id).longestWaitNanos))
+                .ifPresent(id -> {
+                    Node node = node(id);
+                    claims.add(new Path.Queue(
+                            fromNanos,
+                            toNanos,
+                            id,
+                            node.longestWaitNanos,
+                            node.taken,
+                            node.outdated));
+                    more(id, node).ifPresent(claims::add);
+                });
         return claims;
     }
 
@@ -209,6 +218,8 @@ final class Load {
     private static boolean hasQueue(Node node, Interval time) {
         return node.longestWaitNanos > 0
                 && 3 * time.overlapNanos(node.queueSinceNanos, node.queueUntilNanos) > time.nanos()
-                && node.slow.stream().allMatch(work -> work.nanos() < LONG_NANOS && 3 * work.nanos() < node.longestWaitNanos);
+                && node.slow.stream()
+                        .allMatch(work -> work.nanos() < LONG_NANOS
+                                && 3 * work.nanos() < node.longestWaitNanos);
     }
 }

@@ -1,26 +1,24 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.spi.Fact;
-import dev.anachron.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.trace.Reason;
-import dev.anachron.spi.Request;
-
 import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.check.lock.Holds;
 import dev.anachron.check.lock.Holds.Hold;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Insight;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The story of a write by a client that had lost its lock. */
 final class LockStory {
@@ -103,7 +101,8 @@ final class LockStory {
                         && one.invokedNanos() >= hold.given().atNanos());
     }
 
-    private static void tellOtherWrites(Operation write, Hold own, List<Noted> taken, Holds holds, StoryBuilder story) {
+    private static void tellOtherWrites(
+            Operation write, Hold own, List<Noted> taken, Holds holds, StoryBuilder story) {
         List<Claim> others = new ArrayList<>();
         for (Noted noted : taken) {
             Hold other = holds.of(FencedWrites.command(noted));
@@ -117,14 +116,18 @@ final class LockStory {
         others.stream().limit(WRITES_AT_MOST).forEach(story::add);
     }
 
-    private static void tellSending(Operation write, NodeId storage, @Nullable Noted ended, StoryBuilder story) {
+    private static void tellSending(
+            Operation write, NodeId storage, @Nullable Noted ended, StoryBuilder story) {
         long sentNanos = story.trace()
                 .of(Sent.class)
-                .filter(sent -> sent.atNanos() >= write.invokedNanos() && sent.from().equals(write.client()) && sent.to().equals(storage))
+                .filter(sent -> sent.atNanos() >= write.invokedNanos()
+                        && sent.from().equals(write.client())
+                        && sent.to().equals(storage))
                 .mapToLong(Sent::atNanos)
                 .findFirst()
                 .orElse(write.invokedNanos());
-        story.add(new Step.SentUnderLock(sentNanos, write, ended != null && ended.atNanos() <= sentNanos ? ended : null));
+        story.add(new Step.SentUnderLock(
+                sentNanos, write, ended != null && ended.atNanos() <= sentNanos ? ended : null));
     }
 
     /** A service notes a release as that of the holder, whichever client asked for it. */
@@ -132,9 +135,17 @@ final class LockStory {
         Fact.Lease lease = (Fact.Lease) ended.fact();
         Delivered input = lease.change() != Fact.Lease.Change.RELEASED
                 ? null
-                : story.trace().of(Delivered.class).filter(one -> one.number() == ended.cause()).findFirst().orElse(null);
-        if (input != null && input.message() instanceof Request request && request.command() instanceof Command.Release release && release.token() != lease.token()) {
-            story.add(new CoordinationClaim.WrongRelease(ended.atNanos(), ended, request.client(), release.token()));
+                : story.trace()
+                        .of(Delivered.class)
+                        .filter(one -> one.number() == ended.cause())
+                        .findFirst()
+                        .orElse(null);
+        if (input != null
+                && input.message() instanceof Request request
+                && request.command() instanceof Command.Release release
+                && release.token() != lease.token()) {
+            story.add(new CoordinationClaim.WrongRelease(
+                    ended.atNanos(), ended, request.client(), release.token()));
             story.goBackFrom(ended);
         } else {
             story.state(ended);
@@ -144,7 +155,9 @@ final class LockStory {
     /** The story of two holds at once; empty unless their service crashed between them. */
     static List<Claim> ofTwoHolds(Noted given, Noted again, StoryBuilder story) {
         if (!given.node().equals(again.node())
-                || story.timeline().crashes(again.node(), given.atNanos()).noneMatch(crash -> crash.fromNanos() <= again.atNanos())) {
+                || story.timeline()
+                        .crashes(again.node(), given.atNanos())
+                        .noneMatch(crash -> crash.fromNanos() <= again.atNanos())) {
             return List.of();
         }
         story.state(given);
@@ -155,15 +168,20 @@ final class LockStory {
 
     /** The story of a write that failed; empty unless a node said why it refused it. */
     static List<Claim> ofRefused(Operation write, StoryBuilder story) {
-        Reason refusal = Reasons.between(story.trace(), write.invokedNanos(), write.returnedNanos()).stream()
-                .filter(reason -> reason.kind() == Reason.Kind.REFUSES && reason.party().equals(write.client()))
-                .reduce((one, later) -> later)
-                .orElse(null);
+        Reason refusal =
+                Reasons.between(story.trace(), write.invokedNanos(), write.returnedNanos()).stream()
+                        .filter(reason -> reason.kind() == Reason.Kind.REFUSES
+                                && reason.party().equals(write.client()))
+                        .reduce((one, later) -> later)
+                        .orElse(null);
         if (refusal == null) {
             return List.of();
         }
         Holds holds = new Holds();
-        story.trace().of(Noted.class).takeWhile(noted -> noted.atNanos() <= refusal.atNanos()).forEach(holds::take);
+        story.trace()
+                .of(Noted.class)
+                .takeWhile(noted -> noted.atNanos() <= refusal.atNanos())
+                .forEach(holds::take);
         Hold own = holds.of((Command.Write) write.command());
         if (own == null) {
             return List.of();

@@ -5,7 +5,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.FinalState;
-import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
@@ -53,5 +52,4 @@ final class LossStory {
                         remaining == null ? copies.keepers() : List.of(),
                         remaining));
     }
-
 }

@@ -1,7 +1,5 @@
 package dev.anachron.explain;
 
-import java.util.Collection;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Path.End;
 import dev.anachron.explain.Path.Purpose;
@@ -17,6 +15,7 @@ import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,12 +35,12 @@ final class MessageEnds {
 
     /** For messages that were needed by this moment. */
     MessageEnds(StoryBuilder story, long untilNanos) {
- this(story, untilNanos, LONG_NANOS);
- }
+        this(story, untilNanos, LONG_NANOS);
+    }
 
- /** Messages that take this long count as late, too. */
- MessageEnds(StoryBuilder story, long untilNanos, long lateNanos) {
- this.lateNanos = Math.min(lateNanos, LONG_NANOS);
+    /** Messages that take this long count as late, too. */
+    MessageEnds(StoryBuilder story, long untilNanos, long lateNanos) {
+        this.lateNanos = Math.min(lateNanos, LONG_NANOS);
         this.story = story;
         this.untilNanos = untilNanos;
     }
@@ -103,7 +102,10 @@ final class MessageEnds {
                 List.of(sent.message().type()),
                 story.strike(fault),
                 arrivedNanos == SimTime.NEVER ? 0 : arrivedNanos - sent.atNanos());
-        byLink.merge(List.of(end, one.purpose(), fault, sent.from(), sent.to()), one, Path.Messages::plus);
+        byLink.merge(
+                List.of(end, one.purpose(), fault, sent.from(), sent.to()),
+                one,
+                Path.Messages::plus);
     }
 
     private static Purpose purpose(Sent sent) {
@@ -118,7 +120,10 @@ final class MessageEnds {
     /** The ends, after the whole trace: first those for which the violation needs a fault, then the most frequent ones. */
     List<Path.Messages> ends() {
         Map<List<?>, Path.Messages> bySender = new LinkedHashMap<>();
- byLink().forEach(some -> bySender.merge(Arrays.asList(some.end(), some.purpose(), some.fault(), some.by()), some, Path.Messages::plus));
+        byLink().forEach(some -> bySender.merge(
+                Arrays.asList(some.end(), some.purpose(), some.fault(), some.by()),
+                some,
+                Path.Messages::plus));
         return Tally.sum(
                         bySender.values(),
                         some -> Arrays.asList(some.end(), some.purpose(), some.fault(), some.to()),
@@ -135,7 +140,8 @@ final class MessageEnds {
 
     /** The ends on each link, after the whole trace. */
     Collection<Path.Messages> byLink() {
-        underWay.forEach((id, sent) -> classify(sent, story.trace().aftermath().underWay().get(id), SimTime.NEVER, SimTime.NEVER));
+        underWay.forEach((id, sent) -> classify(
+                sent, story.trace().aftermath().underWay().get(id), SimTime.NEVER, SimTime.NEVER));
         underWay.clear();
         return byLink.values();
     }

@@ -16,8 +16,10 @@ final class MinorFaults {
         }
         return story.list().stream()
                 .filter(step -> step instanceof Step.Fault || step instanceof Step.Processes)
-                .sorted(Comparator.comparingInt((Claim step) -> rank(step, story)).thenComparingLong(step -> -step.atNanos()))
-                .skip(KEPT).toList();
+                .sorted(Comparator.comparingInt((Claim step) -> rank(step, story))
+                        .thenComparingLong(step -> -step.atNanos()))
+                .skip(KEPT)
+                .toList();
     }
 
     /** First what damaged disks or stopped the deciding nodes, then the beginnings of faults, then their ends. */
@@ -26,7 +28,12 @@ final class MinorFaults {
             return !fault.event().began() ? 3 : fault.event().description().lies() ? 0 : 2;
         }
         Step.Processes some = (Step.Processes) step;
-        return story.all(ConsensusClaim.Decision.class).anyMatch(one -> some.nodes().contains(one.noted().node())
-                && (one instanceof ConsensusClaim.Forgot forgot ? forgot.crashNanos() == some.atNanos() : some.atNanos() <= one.noted().atNanos())) ? 1 : 2;
+        return story.all(ConsensusClaim.Decision.class)
+                        .anyMatch(one -> some.nodes().contains(one.noted().node())
+                                && (one instanceof ConsensusClaim.Forgot forgot
+                                        ? forgot.crashNanos() == some.atNanos()
+                                        : some.atNanos() <= one.noted().atNanos()))
+                ? 1
+                : 2;
     }
 }

@@ -1,13 +1,12 @@
 package dev.anachron.explain;
 
-import java.util.Optional;
-import java.util.stream.Stream;
-
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.history.Operation;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Puts the claims of one story into words. No other code words a story, and no code reads these sentences. */
 public final class Narrator {

@@ -1,10 +1,11 @@
 package dev.anachron.explain;
 
 import dev.anachron.check.Dossier;
+import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
+
 import java.util.List;
 import java.util.Optional;
-import dev.anachron.trace.Span;
 
 /** The last claim of a story: the faults that other runs have confirmed as its cause. */
 final class NeededFaults {

@@ -1,17 +1,19 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.Input;
-import java.util.List;
-import dev.anachron.trace.NodeException;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.NodeException;
 import dev.anachron.trace.Reason;
+import dev.anachron.trace.TraceEvent.Input;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
 
 /** A claim about the behaviour of nodes that needs no knowledge of their protocol. */
 public sealed interface NodeClaim extends Claim {
     /** The logical times of two events do not fit their relation. */
-    record Misordered(long atNanos, Noted first, Noted second, Relation relation) implements NodeClaim {
+    record Misordered(long atNanos, Noted first, Noted second, Relation relation)
+            implements NodeClaim {
         /** How the first event is related to the second. */
         public enum Relation {
             /** It is an earlier one of the same node, and its time is not less. */
@@ -33,10 +35,12 @@ public sealed interface NodeClaim extends Claim {
     record Refusal(long atNanos, Reason reason) implements NodeClaim {}
 
     /** The node that answered an operation had got no message from another node since an earlier one began elsewhere. */
-    record Unreached(long atNanos, Operation operation, Operation earlier) implements NodeClaim, OfOperation {}
+    record Unreached(long atNanos, Operation operation, Operation earlier)
+            implements NodeClaim, OfOperation {}
 
     /** Two operations got the same id. */
-    record SameId(long atNanos, Operation operation, Operation earlier) implements NodeClaim, OfOperation {}
+    record SameId(long atNanos, Operation operation, Operation earlier)
+            implements NodeClaim, OfOperation {}
 
     /** At the end of the run, a node had not applied an entry that another one had applied at {@code sinceNanos}. */
     record Lagging(long atNanos, NodeId node, long entry, long sinceNanos) implements NodeClaim {}

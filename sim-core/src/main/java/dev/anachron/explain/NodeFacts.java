@@ -1,18 +1,18 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.check.Dossier;
-import dev.anachron.spi.Fact;
-import dev.anachron.trace.LogState;
 import dev.anachron.base.MemberList;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import java.util.Optional;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import java.util.stream.Stream;
-import dev.anachron.trace.TraceEvent;
-
+import dev.anachron.check.Dossier;
 import dev.anachron.explain.ConsensusClaim.Members;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.LogState;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Questions about the circumstances of a fact. */
 record NodeFacts(Dossier part) {
@@ -26,7 +26,8 @@ record NodeFacts(Dossier part) {
 
     /** The facts before one, with the rest of its handler. */
     Stream<Noted> upTo(Noted last) {
-        return upTo(last.atNanos()).filter(noted -> noted.atNanos() < last.atNanos() || noted.cause() <= last.cause());
+        return upTo(last.atNanos())
+                .filter(noted -> noted.atNanos() < last.atNanos() || noted.cause() <= last.cause());
     }
 
     /** A node's log just before a fact of any node. */
@@ -51,7 +52,8 @@ record NodeFacts(Dossier part) {
 
     /** The message of a node that was being handled when a fact was noted. */
     Optional<Delivered> trigger(Noted noted) {
-        return part.trace().of(Delivered.class)
+        return part.trace()
+                .of(Delivered.class)
                 .takeWhile(message -> message.atNanos() <= noted.atNanos())
                 .filter(message -> message.number() == noted.cause())
                 .findFirst()
@@ -59,7 +61,9 @@ record NodeFacts(Dossier part) {
     }
 
     boolean crashedBetween(NodeId node, long sinceNanos, long untilNanos) {
-        return part.timeline().crashes(node, sinceNanos).anyMatch(crash -> crash.fromNanos() < untilNanos);
+        return part.timeline()
+                .crashes(node, sinceNanos)
+                .anyMatch(crash -> crash.fromNanos() < untilNanos);
     }
 
     /** The members by the log of a deciding node; empty if no entry in it sets them. */
@@ -76,7 +80,9 @@ record NodeFacts(Dossier part) {
 
     /** The epoch of a role or a vote; -1 for other facts. */
     static long epoch(Noted noted) {
-        return noted.fact() instanceof Fact.Role role ? role.epoch() : noted.fact() instanceof Fact.Voted vote ? vote.epoch() : -1;
+        return noted.fact() instanceof Fact.Role role
+                ? role.epoch()
+                : noted.fact() instanceof Fact.Voted vote ? vote.epoch() : -1;
     }
 
     /** A candidate votes for itself. */

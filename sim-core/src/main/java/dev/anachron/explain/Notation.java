@@ -1,7 +1,5 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.Events;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
@@ -12,6 +10,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.Events;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,7 +28,9 @@ final class Notation {
 
     Notation(Dossier run) {
         Events events = run.trace().events();
-        this.era = !events.hasNoted(Fact.Role.class) && events.hasNoted(Fact.Accepted.class) ? "ballot" : Roles.era(run.trace());
+        this.era = !events.hasNoted(Fact.Role.class) && events.hasNoted(Fact.Accepted.class)
+                ? "ballot"
+                : Roles.era(run.trace());
     }
 
     void beginSentence() {

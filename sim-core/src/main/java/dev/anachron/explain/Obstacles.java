@@ -1,25 +1,25 @@
 package dev.anachron.explain;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.trace.FaultType;
+import dev.anachron.trace.RoleSpan;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.ClockChanged;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
 import java.util.Optional;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.RoleSpan;
 import java.util.Set;
-import dev.anachron.base.SimTime;
 import java.util.SortedSet;
-import dev.anachron.trace.Span;
-import java.util.function.ToLongFunction;
 import java.util.TreeMap;
 import java.util.TreeSet;
-
-import dev.anachron.trace.TraceEvent.ClockChanged;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** What the necessary faults did to nodes and messages in a stretch of time. */
 record Obstacles(StoryBuilder story, Traffic traffic) {
@@ -32,7 +32,9 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
     /** A node that crashes by its own exception is no fault of the scenario, so no other run can leave it out. */
     static boolean isNeeded(Span<ProcessChanged> stop, StoryBuilder story) {
         FaultChanged strike = story.strike(stop.began().fault());
-        return strike == null || strike.description().type() == FaultType.EXCEPTION || story.causes.needs(strike);
+        return strike == null
+                || strike.description().type() == FaultType.EXCEPTION
+                || story.causes.needs(strike);
     }
 
     private long fromNanos() {
@@ -50,20 +52,32 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
     /** Those of these nodes that did not run. */
     Optional<Path.Stopped> stopped(List<NodeId> nodes) {
         List<Span<ProcessChanged>> stops = story.timeline().stops().stream()
-                .filter(stop -> nodes.contains(stop.began().node()) && fillsMost(stop) && isNeeded(stop, story)).toList();
+                .filter(stop -> nodes.contains(stop.began().node())
+                        && fillsMost(stop)
+                        && isNeeded(stop, story))
+                .toList();
         int total = WaitStories.nodes(story.part).size();
-        boolean votes = !story.trace().shards().divided() && story.timeline().roles().stream().anyMatch(one -> one.role().stands());
-        return stops.isEmpty() ? Optional.empty() : Optional.of(new Path.Stopped(
-                stops.stream().mapToLong(Span::fromNanos).reduce(fromNanos(), Math::max),
-                stops.stream().mapToLong(Span::toNanos).reduce(toNanos(), Math::min),
-                nodes(stops, ProcessChanged.Change.CRASHED),
-                nodes(stops, ProcessChanged.Change.PAUSED),
-                total,
-                votes && 2 * stops.size() >= total));
+        boolean votes = !story.trace().shards().divided()
+                && story.timeline().roles().stream().anyMatch(one -> one.role().stands());
+        return stops.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Path.Stopped(
+                        stops.stream().mapToLong(Span::fromNanos).reduce(fromNanos(), Math::max),
+                        stops.stream().mapToLong(Span::toNanos).reduce(toNanos(), Math::min),
+                        nodes(stops, ProcessChanged.Change.CRASHED),
+                        nodes(stops, ProcessChanged.Change.PAUSED),
+                        total,
+                        votes && 2 * stops.size() >= total));
     }
 
-    private static List<NodeId> nodes(List<Span<ProcessChanged>> stops, ProcessChanged.Change change) {
-        return stops.stream().map(Span::began).filter(one -> one.change() == change).map(ProcessChanged::node).sorted().toList();
+    private static List<NodeId> nodes(
+            List<Span<ProcessChanged>> stops, ProcessChanged.Change change) {
+        return stops.stream()
+                .map(Span::began)
+                .filter(one -> one.change() == change)
+                .map(ProcessChanged::node)
+                .sorted()
+                .toList();
     }
 
     /** Those of these nodes that fell silent as traitors, or with a faulty disk. */
@@ -74,33 +88,61 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
                 .map(strike -> strike.began().description())
                 .filter(fault -> fault.type() == (disk ? FaultType.DISK : FaultType.BYZANTINE))
                 .flatMap(fault -> fault.parties().stream())
-                .filter(node -> nodes.contains(node) && story.timeline().stoppedNanos(node, fromNanos(), toNanos()) == 0)
-                .filter(node -> last.getOrDefault(node, 0L) <= fromNanos() + traffic.time.nanos() / 2)
-                .distinct().sorted().toList();
-        long sinceNanos = mute.stream().mapToLong(node -> last.getOrDefault(node, 0L)).reduce(fromNanos(), Math::max);
-        return mute.isEmpty() ? Optional.empty() : Optional.of(new OutageClaim.Mute(sinceNanos, toNanos(), mute, disk));
+                .filter(node -> nodes.contains(node)
+                        && story.timeline().stoppedNanos(node, fromNanos(), toNanos()) == 0)
+                .filter(node ->
+                        last.getOrDefault(node, 0L) <= fromNanos() + traffic.time.nanos() / 2)
+                .distinct()
+                .sorted()
+                .toList();
+        long sinceNanos = mute.stream()
+                .mapToLong(node -> last.getOrDefault(node, 0L))
+                .reduce(fromNanos(), Math::max);
+        return mute.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new OutageClaim.Mute(sinceNanos, toNanos(), mute, disk));
     }
 
     /** The greatest drift of the timers of these nodes. */
     Optional<OutageClaim.TimerDrift> drift(List<NodeId> nodes) {
         long middleNanos = fromNanos() + traffic.time.nanos() / 2;
-        List<ClockChanged> changes = story.trace().of(ClockChanged.class).filter(one -> nodes.contains(one.node())).toList();
+        List<ClockChanged> changes = story.trace()
+                .of(ClockChanged.class)
+                .filter(one -> nodes.contains(one.node()))
+                .toList();
         Map<NodeId, ClockChanged> clocks = new TreeMap<>();
-        changes.stream().filter(one -> one.atNanos() <= middleNanos).forEach(one -> clocks.put(one.node(), one));
+        changes.stream()
+                .filter(one -> one.atNanos() <= middleNanos)
+                .forEach(one -> clocks.put(one.node(), one));
         clocks.values().removeIf(clock -> !isNeeded(clock));
-        long drift = clocks.values().stream().map(one -> one.monotonic().driftPpb()).max(Comparator.comparingLong(Math::abs)).orElse(0L);
+        long drift = clocks.values().stream()
+                .map(one -> one.monotonic().driftPpb())
+                .max(Comparator.comparingLong(Math::abs))
+                .orElse(0L);
         clocks.values().removeIf(clock -> clock.monotonic().driftPpb() != drift);
-        return Math.abs(drift) < DRIFT_PPB ? Optional.empty() : Optional.of(new OutageClaim.TimerDrift(
-                clocks.values().stream().mapToLong(ClockChanged::atNanos).reduce(fromNanos(), Math::max),
-                changes.stream().filter(one -> one.atNanos() > middleNanos && clocks.containsKey(one.node())).mapToLong(ClockChanged::atNanos).reduce(toNanos(), Math::min),
-                List.copyOf(clocks.keySet()),
-                drift));
+        return Math.abs(drift) < DRIFT_PPB
+                ? Optional.empty()
+                : Optional.of(new OutageClaim.TimerDrift(
+                        clocks.values().stream()
+                                .mapToLong(ClockChanged::atNanos)
+                                .reduce(fromNanos(), Math::max),
+                        changes.stream()
+                                .filter(one -> one.atNanos() > middleNanos
+                                        && clocks.containsKey(one.node()))
+                                .mapToLong(ClockChanged::atNanos)
+                                .reduce(toNanos(), Math::min),
+                        List.copyOf(clocks.keySet()),
+                        drift));
     }
 
     private boolean isNeeded(ClockChanged clock) {
         return !story.causes.known()
                 || story.causes.ways().stream().anyMatch(way -> way.clocks().contains(clock.node()))
-                || story.timeline().faults().stream().map(Span::began).anyMatch(strike -> strike.description().type() == FaultType.CLOCK && strike.description().parties().contains(clock.node()) && story.causes.needs(strike));
+                || story.timeline().faults().stream()
+                        .map(Span::began)
+                        .anyMatch(strike -> strike.description().type() == FaultType.CLOCK
+                                && strike.description().parties().contains(clock.node())
+                                && story.causes.needs(strike));
     }
 
     /**
@@ -117,7 +159,9 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
         Map<Integer, Long> ranks = new TreeMap<>();
         for (Path.Messages some : links) {
             FaultChanged fault = some.fault();
-            int key = fault == null ? -1 - some.end().ordinal() : story.causes.planned().applyAsInt(fault);
+            int key = fault == null
+                    ? -1 - some.end().ordinal()
+                    : story.causes.planned().applyAsInt(fault);
             ranks.putIfAbsent(key, rank.applyAsLong(some));
             if (ranks.getOrDefault(key, 0L) == rank.applyAsLong(some)) {
                 byFault.merge(key, some, Obstacles::plusIfAlike);
@@ -129,7 +173,9 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
     /** Both directions of a cut in one claim would suggest losses within its sides. */
     private static Path.Messages plusIfAlike(Path.Messages one, Path.Messages other) {
         FaultChanged fault = one.fault();
-        boolean crosses = fault != null && fault.description().type() == FaultType.PARTITION && (one.to().containsAll(other.by()) || one.by().containsAll(other.to()));
+        boolean crosses = fault != null
+                && fault.description().type() == FaultType.PARTITION
+                && (one.to().containsAll(other.by()) || one.by().containsAll(other.to()));
         if (crosses || one.end() != other.end() || one.purpose() != other.purpose()) {
             return one;
         }
@@ -137,7 +183,9 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
     }
 
     private boolean matters(Path.Messages some) {
-        boolean isShort = some.end() == Path.End.LATE && some.tookNanos() > 0 && some.tookNanos() < Math.min(SHORT_NANOS, traffic.time.nanos() / 8);
+        boolean isShort = some.end() == Path.End.LATE
+                && some.tookNanos() > 0
+                && some.tookNanos() < Math.min(SHORT_NANOS, traffic.time.nanos() / 8);
         return some.fault() == null
                 ? some.end() != Path.End.UNDER_WAY && !isShort
                 : traffic.messages.isNeeded(some) && (story.causes.known() || !isShort);
@@ -147,17 +195,32 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
     Optional<OutageClaim.Sides> sides(NodeId client) {
         SortedSet<NodeId> near = traffic.connected(List.of(client));
         List<NodeId> beyond = traffic.messages.byLink().stream()
-                .filter(some -> isCut(some) && traffic.messages.isNeeded(some) && near.containsAll(some.by()) != near.containsAll(some.to()))
+                .filter(some -> isCut(some)
+                        && traffic.messages.isNeeded(some)
+                        && near.containsAll(some.by()) != near.containsAll(some.to()))
                 .flatMap(some -> (near.containsAll(some.by()) ? some.to() : some.by()).stream())
                 .toList();
         SortedSet<NodeId> far = traffic.connected(beyond);
         List<NodeId> nodes = WaitStories.nodes(story.part);
-        boolean torn = traffic.messages.byLink().stream().anyMatch(some -> isCut(some) && near.containsAll(some.by()) && near.containsAll(some.to()));
- near.remove(client);
+        boolean torn = traffic.messages.byLink().stream()
+                .anyMatch(some ->
+                        isCut(some) && near.containsAll(some.by()) && near.containsAll(some.to()));
+        near.remove(client);
         int reached = (int) nodes.stream().filter(near::contains).count();
-        return torn || reached == 0 || nodes.stream().noneMatch(far::contains) || !nodes.stream().allMatch(node -> near.contains(node) || far.contains(node))
+        return torn
+                        || reached == 0
+                        || nodes.stream().noneMatch(far::contains)
+                        || !nodes.stream()
+                                .allMatch(node -> near.contains(node) || far.contains(node))
                 ? Optional.empty()
-                : Optional.of(new OutageClaim.Sides(fromNanos(), toNanos(), client, List.copyOf(near), List.copyOf(far), reached, nodes.size()));
+                : Optional.of(new OutageClaim.Sides(
+                        fromNanos(),
+                        toNanos(),
+                        client,
+                        List.copyOf(near),
+                        List.copyOf(far),
+                        reached,
+                        nodes.size()));
     }
 
     static boolean isCut(Path.Messages some) {
@@ -169,14 +232,26 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
     Optional<OutageClaim.HeartbeatsWentOn> heartbeats(NodeId leader) {
         List<RoleSpan> roles = story.timeline().roles();
         List<NodeId> nodes = WaitStories.nodes(story.part);
-        Set<NodeId> stood = roles.stream().filter(one -> (one.role().stands() || one.leads()) && one.overlapNanos(fromNanos(), toNanos()) > 0).map(RoleSpan::node).collect(Collectors.toCollection(TreeSet::new));
+        Set<NodeId> stood = roles.stream()
+                .filter(one -> (one.role().stands() || one.leads())
+                        && one.overlapNanos(fromNanos(), toNanos()) > 0)
+                .map(RoleSpan::node)
+                .collect(Collectors.toCollection(TreeSet::new));
         List<NodeId> followers = traffic.periodic.values().stream()
-                .filter(beats -> beats.by().contains(leader) && beats.count() > 2 && 3 * (beats.lastNanos() - beats.firstNanos()) > 2 * traffic.time.nanos())
+                .filter(beats -> beats.by().contains(leader)
+                        && beats.count() > 2
+                        && 3 * (beats.lastNanos() - beats.firstNanos()) > 2 * traffic.time.nanos())
                 .map(beats -> beats.to().get(0))
                 .filter(node -> nodes.contains(node) && !stood.contains(node))
-                .sorted().toList();
-        return followers.isEmpty() || 2 * (followers.size() + 1) <= nodes.size() || roles.stream().noneMatch(one -> one.role().stands() && one.fromNanos() < fromNanos())
+                .sorted()
+                .toList();
+        return followers.isEmpty()
+                        || 2 * (followers.size() + 1) <= nodes.size()
+                        || roles.stream()
+                                .noneMatch(
+                                        one -> one.role().stands() && one.fromNanos() < fromNanos())
                 ? Optional.empty()
-                : Optional.of(new OutageClaim.HeartbeatsWentOn(fromNanos(), toNanos(), leader, followers));
+                : Optional.of(new OutageClaim.HeartbeatsWentOn(
+                        fromNanos(), toNanos(), leader, followers));
     }
 }

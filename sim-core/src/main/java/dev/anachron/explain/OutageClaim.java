@@ -1,11 +1,11 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.NodeId;
+import dev.anachron.history.Operation;
 import java.util.Comparator;
 import java.util.List;
-import dev.anachron.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A claim about why clients had to wait, or leaders changed. */
 public sealed interface OutageClaim extends Claim {
@@ -18,11 +18,22 @@ public sealed interface OutageClaim extends Claim {
      * @param healedNanos the end of the last fault, if it ended in that time; otherwise {@code SimTime.NEVER}
      * @param lasted whether the client got no answer later, either
      */
-    record Outage(long atNanos, long fromNanos, NodeId client, String shard, @Nullable Operation slow, List<Stretch> stretches, long healedNanos, boolean lasted) implements OutageClaim {
+    record Outage(
+            long atNanos,
+            long fromNanos,
+            NodeId client,
+            String shard,
+            @Nullable Operation slow,
+            List<Stretch> stretches,
+            long healedNanos,
+            boolean lasted)
+            implements OutageClaim {
 
         /** The stretches, the longest first. */
         public List<Stretch> byLength() {
-            return stretches.stream().sorted(Comparator.comparingLong(one -> -one.nanos())).toList();
+            return stretches.stream()
+                    .sorted(Comparator.comparingLong(one -> -one.nanos()))
+                    .toList();
         }
     }
 
@@ -32,7 +43,8 @@ public sealed interface OutageClaim extends Claim {
      * @param waits where its requests were stuck
      * @param obstacles what kept them there, the most important first
      */
-    record Stretch(long atNanos, long untilNanos, List<Path> waits, List<Claim> obstacles) implements OutageClaim {
+    record Stretch(long atNanos, long untilNanos, List<Path> waits, List<Claim> obstacles)
+            implements OutageClaim {
 
         public long nanos() {
             return untilNanos - atNanos;
@@ -44,13 +56,13 @@ public sealed interface OutageClaim extends Claim {
         }
     }
 
-
     /**
      * Nodes that ran sent nothing.
      *
      * @param disk whether their disks were faulty; then messages that do not wait for a disk do not count
      */
-    record Mute(long atNanos, long untilNanos, List<NodeId> nodes, boolean disk) implements OutageClaim {}
+    record Mute(long atNanos, long untilNanos, List<NodeId> nodes, boolean disk)
+            implements OutageClaim {}
 
     /**
      * No message passed between two sides of a partition.
@@ -59,35 +71,56 @@ public sealed interface OutageClaim extends Claim {
      * @param reached the number of nodes among them
      * @param total the number of all nodes
      */
-    record Sides(long atNanos, long untilNanos, NodeId client, List<NodeId> near, List<NodeId> far, int reached, int total) implements OutageClaim {}
+    record Sides(
+            long atNanos,
+            long untilNanos,
+            NodeId client,
+            List<NodeId> near,
+            List<NodeId> far,
+            int reached,
+            int total)
+            implements OutageClaim {}
 
     /** The clocks by which nodes measure time-outs had the wrong speed; see {@link ClockLine#driftPpb}. */
-    record TimerDrift(long atNanos, long untilNanos, List<NodeId> nodes, long driftPpb) implements OutageClaim {}
+    record TimerDrift(long atNanos, long untilNanos, List<NodeId> nodes, long driftPpb)
+            implements OutageClaim {}
 
     /**
      * Timers made nodes leave their roles, or a client give up.
      *
      * @param answerNanos the round trip of an answer that came after such a time-out; 0 for none
      */
-    record TimedOut(long atNanos, long untilNanos, List<NodeId> parties, long count, long shortestNanos, long longestNanos, long answerNanos) implements OutageClaim {}
+    record TimedOut(
+            long atNanos,
+            long untilNanos,
+            List<NodeId> parties,
+            long count,
+            long shortestNanos,
+            long longestNanos,
+            long answerNanos)
+            implements OutageClaim {}
 
     /** The messages that a leader's timer sends kept reaching these nodes, and none of them stood for election. */
-    record HeartbeatsWentOn(long atNanos, long untilNanos, NodeId leader, List<NodeId> followers) implements OutageClaim {}
+    record HeartbeatsWentOn(long atNanos, long untilNanos, NodeId leader, List<NodeId> followers)
+            implements OutageClaim {}
 
     /** At the speed that its clock had then, the heartbeats of a leader were this far apart in true time. */
- record RareHeartbeats(long atNanos, NodeId leader, long everyNanos) implements OutageClaim {}
+    record RareHeartbeats(long atNanos, NodeId leader, long everyNanos) implements OutageClaim {}
 
     /**
      * The beginning of the end of a leader: another node stood for election, or the leader itself gave up.
      *
      * @param silentNanos for how long the other node had not heard it, if a timer made that stand; otherwise 0
      */
-    record LeaderLost(long atNanos, NodeId leader, NodeId node, long silentNanos, List<Claim> obstacles) implements OutageClaim {}
+    record LeaderLost(
+            long atNanos, NodeId leader, NodeId node, long silentNanos, List<Claim> obstacles)
+            implements OutageClaim {}
 
     /**
      * Leaders changed again and again.
      *
      * @param typical a loss of the commonest kind
      */
-    record Elections(long atNanos, long fromNanos, String shard, long count, LeaderLost typical) implements OutageClaim {}
+    record Elections(long atNanos, long fromNanos, String shard, long count, LeaderLost typical)
+            implements OutageClaim {}
 }

@@ -1,7 +1,6 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.spi.Fact;
 import dev.anachron.spi.Response;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.List;
@@ -127,9 +126,7 @@ public sealed interface Path extends Claim {
     }
 
     /** No node led. */
- record Leaderless(long atNanos, long untilNanos) implements Path {}
-
-    
+    record Leaderless(long atNanos, long untilNanos) implements Path {}
 
     /**
      * A client sent nothing.
@@ -159,10 +156,10 @@ public sealed interface Path extends Claim {
     /** One handler of a node took from the first moment to the last. */
     record SlowWork(long atNanos, long untilNanos, NodeId node, boolean wrote) implements Path {
 
- long nanos() {
- return untilNanos - atNanos;
- }
- }
+        long nanos() {
+            return untilNanos - atNanos;
+        }
+    }
 
     /** A node was sent many more messages of one type than in the same time before. */
     record More(long atNanos, long untilNanos, NodeId node, String type, long count, long before)
@@ -174,5 +171,12 @@ public sealed interface Path extends Claim {
      * @param total the number of all nodes
      * @param noMajority whether the nodes elect leaders, and at most half of them ran
      */
-    record Stopped(long atNanos, long untilNanos, List<NodeId> down, List<NodeId> paused, int total, boolean noMajority) implements Path {}
+    record Stopped(
+            long atNanos,
+            long untilNanos,
+            List<NodeId> down,
+            List<NodeId> paused,
+            int total,
+            boolean noMajority)
+            implements Path {}
 }

@@ -4,7 +4,6 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.spi.Response;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.FaultChanged;
@@ -36,8 +35,8 @@ record PathSentences(Notation say) {
                     + Notation.times(answers.count()) + until + ": " + answer(answers.answer())
                     + ".";
         } else if (path instanceof Path.NeverStood) {
- return Notation.capitalised(clause(path)) + until + ".";
- } else if (path instanceof Path.Queue queue) {
+            return Notation.capitalised(clause(path)) + until + ".";
+        } else if (path instanceof Path.Queue queue) {
             return "Messages waited at " + say.name(queue.node()) + ", one of them for "
                     + SimTime.length(queue.longestNanos()) + "."
                     + (queue.outdated() == 0
@@ -85,13 +84,14 @@ record PathSentences(Notation say) {
                             ? " with requests that clients had already repeated"
                             : " and kept messages waiting");
         } else if (path instanceof Path.NeverStood) {
- return "no node stood for election";
+            return "no node stood for election";
         } else if (path instanceof Path.Silent silent) {
             return say.name(silent.client()) + (silent.paused() ? " was paused, and" : "")
-                    + " sent no further request for " + SimTime.length(silent.untilNanos() - silent.atNanos());
+                    + " sent no further request for "
+                    + SimTime.length(silent.untilNanos() - silent.atNanos());
         } else if (path instanceof Path.Stopped stopped) {
- return stopped(stopped);
- } else if (path instanceof Path.SlowWork work) {
+            return stopped(stopped);
+        } else if (path instanceof Path.SlowWork work) {
             return work(List.of(work));
         } else if (path instanceof Path.More more) {
             return say.name(more.node()) + " got many more " + more.type()
@@ -112,7 +112,10 @@ record PathSentences(Notation say) {
         String receivers = some.to().size() == 1 ? "which was " : "which were ";
         FaultChanged fault = some.fault();
         String took = SimTime.length(some.tookNanos()) + (one ? "" : " on average");
-        return noun + (one ? "" : "s") + (isAmong(some) ? " among " : " from ") + say.names(some.by())
+        return noun
+                + (one ? "" : "s")
+                + (isAmong(some) ? " among " : " from ")
+                + say.names(some.by())
                 + switch (some.end()) {
                     case RECEIVER_DOWN ->
                         " went to " + say.names(some.to()) + ", " + receivers + "down";
@@ -151,14 +154,19 @@ record PathSentences(Notation say) {
         if (refused.type().isEmpty() && refused.to().equals(refused.by())) {
             return nodes + " did not follow its usual rule";
         }
-        boolean mutual = refused.by().size() > 1 && refused.to().stream().anyMatch(refused.by()::contains);
- return nodes + " refused " + (refused.type().isEmpty() ? "" : "the " + refused.type() + " of ") + (mutual ? "another node" : say.names(refused.to()));
+        boolean mutual =
+                refused.by().size() > 1 && refused.to().stream().anyMatch(refused.by()::contains);
+        return nodes + " refused "
+                + (refused.type().isEmpty() ? "" : "the " + refused.type() + " of ")
+                + (mutual ? "another node" : say.names(refused.to()));
     }
 
     private String answer(Response response) {
         if (response instanceof Response.Redirect redirect) {
             NodeId leader = redirect.leader();
-            return leader == null ? "I cannot serve you, and know no other leader" : "ask " + say.name(leader);
+            return leader == null
+                    ? "I cannot serve you, and know no other leader"
+                    : "ask " + say.name(leader);
         } else if (response instanceof Response.Busy busy) {
             return "not now, " + busy.why().text();
         } else if (response instanceof Response.Refused refused) {
@@ -168,24 +176,40 @@ record PathSentences(Notation say) {
     }
 
     private static boolean isAmong(Path.Messages some) {
-        return some.by().size() > 1 && some.by().equals(some.to()) && some.end() != Path.End.RECEIVER_DOWN && some.end() != Path.End.RECEIVER_PAUSED;
+        return some.by().size() > 1
+                && some.by().equals(some.to())
+                && some.end() != Path.End.RECEIVER_DOWN
+                && some.end() != Path.End.RECEIVER_PAUSED;
     }
 
     /** The first slow work, with the other nodes whose work took as long. */
     String work(List<Path.SlowWork> all) {
         Path.SlowWork first = all.get(0);
-        List<Path.SlowWork> alike = all.stream().filter(one -> one.wrote() == first.wrote() && 10 * Math.abs(one.nanos() - first.nanos()) < first.nanos()).toList();
+        List<Path.SlowWork> alike = all.stream()
+                .filter(one -> one.wrote() == first.wrote()
+                        && 10 * Math.abs(one.nanos() - first.nanos()) < first.nanos())
+                .toList();
         List<NodeId> nodes = alike.stream().map(Path.SlowWork::node).sorted().toList();
-        boolean equal = alike.stream().allMatch(one -> Math.abs(one.nanos() - first.nanos()) < SimTime.MILLI);
-        return say.names(nodes) + " " + each(nodes) + "needed " + (equal ? "" : "about ") + SimTime.length(first.nanos()) + (first.wrote() ? " for one write to its disk" : " for one piece of work");
+        boolean equal = alike.stream()
+                .allMatch(one -> Math.abs(one.nanos() - first.nanos()) < SimTime.MILLI);
+        return say.names(nodes) + " " + each(nodes) + "needed " + (equal ? "" : "about ")
+                + SimTime.length(first.nanos())
+                + (first.wrote() ? " for one write to its disk" : " for one piece of work");
     }
 
     private String stopped(Path.Stopped stopped) {
         List<NodeId> all = Tally.union(stopped.down(), stopped.paused());
-        String state = Notation.were(all.size()) + (stopped.paused().isEmpty() ? " down" : stopped.down().isEmpty() ? " paused" : " down or paused");
+        String state = Notation.were(all.size())
+                + (stopped.paused().isEmpty()
+                        ? " down"
+                        : stopped.down().isEmpty() ? " paused" : " down or paused");
         if (all.size() == stopped.total()) {
-            return (all.size() == 1 ? "the only node" : "all nodes") + " (" + say.names(all) + ")" + state;
+            return (all.size() == 1 ? "the only node" : "all nodes") + " (" + say.names(all) + ")"
+                    + state;
         }
-        return 2 * all.size() >= stopped.total() ? all.size() + " of the " + stopped.total() + " nodes (" + say.names(all) + ")" + state + (stopped.noMajority() ? ", which left no majority" : "") : say.names(all) + state;
+        return 2 * all.size() >= stopped.total()
+                ? all.size() + " of the " + stopped.total() + " nodes (" + say.names(all) + ")"
+                        + state + (stopped.noMajority() ? ", which left no majority" : "")
+                : say.names(all) + state;
     }
 }

@@ -1,8 +1,5 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.TraceEvent.Noted;
-import java.util.stream.Stream;
-
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
@@ -12,10 +9,13 @@ import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.staleness.CommitTimes;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.TraceEvent.Noted;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Picks from the evidence of a verdict the operations that a story is about. */
 final class Proofs {
@@ -57,6 +57,8 @@ final class Proofs {
     }
 
     static List<Noted> facts(Verdict verdict) {
-        return verdict.evidence().stream().flatMap(piece -> Stream.ofNullable(piece.noted())).toList();
+        return verdict.evidence().stream()
+                .flatMap(piece -> Stream.ofNullable(piece.noted()))
+                .toList();
     }
 }

@@ -1,24 +1,23 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.base.Version;
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
 import java.util.ArrayList;
 import java.util.Collection;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.base.DescriptionSearch;
-import dev.anachron.spi.Fact;
 import java.util.List;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
-import dev.anachron.trace.ReplicaState;
-import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import dev.anachron.base.Value;
-import dev.anachron.base.Version;
-
-import dev.anachron.trace.TraceEvent.TimerFired;
+import org.jspecify.annotations.Nullable;
 
 /** Tells which replicas counted for a write and for a read, and what each had. */
 record QuorumSets(StoryBuilder story, Change change) {
@@ -30,36 +29,55 @@ record QuorumSets(StoryBuilder story, Change change) {
     boolean tellConfirmed(Noted made, long untilNanos) {
         Fact.Written write = (Fact.Written) made.fact();
         Noted acknowledged = acknowledgement(made);
-        if (acknowledged == null || acknowledged.atNanos() > untilNanos || write.command().conditional()) {
+        if (acknowledged == null
+                || acknowledged.atNanos() > untilNanos
+                || write.command().conditional()) {
             return false;
         }
         Copies then = new Copies(change, story.part, acknowledged.atNanos());
         List<NodeId> holders = then.holders();
         List<NodeId> hinted = then.states.values().stream()
-                .filter(state -> state.keepsHint(write.version()) && !holders.contains(state.node()))
+                .filter(state ->
+                        state.keepsHint(write.version()) && !holders.contains(state.node()))
                 .map(ReplicaState::node)
                 .toList();
         List<NodeId> having = Tally.union(holders, hinted);
-        SortedSet<NodeId> replicas = acknowledged.cause() == made.cause() ? new TreeSet<>() : replied(made, acknowledged);
-        boolean traced = acknowledged.cause() == made.cause() || !replicas.isEmpty() || hinted.contains(made.node());
+        SortedSet<NodeId> replicas = acknowledged.cause() == made.cause()
+                ? new TreeSet<>()
+                : replied(made, acknowledged);
+        boolean traced = acknowledged.cause() == made.cause()
+                || !replicas.isEmpty()
+                || hinted.contains(made.node());
         if (having.contains(made.node())) {
             replicas.add(made.node());
         }
         // A coordinator with a rival version may have counted itself, so the quorum is not known.
         ReplicaState own = then.states.get(made.node());
-        boolean unsure = !having.contains(made.node()) && own != null
-                && own.versions(write.command().key()).stream().anyMatch(held -> held.position() >= write.version().position());
-        if (unsure || (then.gains.containsKey(made.node()) && !having.contains(made.node())) || !traced || replicas.isEmpty() || !having.containsAll(replicas)) {
+        boolean unsure = !having.contains(made.node())
+                && own != null
+                && own.versions(write.command().key()).stream()
+                        .anyMatch(held -> held.position() >= write.version().position());
+        if (unsure
+                || (then.gains.containsKey(made.node()) && !having.contains(made.node()))
+                || !traced
+                || replicas.isEmpty()
+                || !having.containsAll(replicas)) {
             return false;
         }
-        story.add(new Copy.Confirmed(acknowledged.atNanos(), write, made.node(), List.copyOf(replicas),
-                hinted.stream().filter(replicas::contains).toList(), others(then, acknowledged.atNanos(), replicas)));
+        story.add(new Copy.Confirmed(
+                acknowledged.atNanos(),
+                write,
+                made.node(),
+                List.copyOf(replicas),
+                hinted.stream().filter(replicas::contains).toList(),
+                others(then, acknowledged.atNanos(), replicas)));
         return true;
     }
 
     private @Nullable Noted acknowledgement(Noted made) {
         for (Noted noted : story.trace().events().noted(Fact.Acknowledged.class)) {
-            if (noted.atNanos() >= made.atNanos() && noted.node().equals(made.node())
+            if (noted.atNanos() >= made.atNanos()
+                    && noted.node().equals(made.node())
                     && ((Fact.Acknowledged) noted.fact()).version().equals(change.version())) {
                 return noted;
             }
@@ -82,8 +100,11 @@ record QuorumSets(StoryBuilder story, Change change) {
                         timers.add(timer.number());
                     } else if (event instanceof Sent sent
                             && (sent.cause() == made.cause()
-                                    || (timers.contains(sent.cause()) && DescriptionSearch.saysVersion(sent.message(), change.version()))
-                                    || (receipts.contains(sent.cause()) && sent.to().equals(coordinator)))) {
+                                    || (timers.contains(sent.cause())
+                                            && DescriptionSearch.saysVersion(
+                                                    sent.message(), change.version()))
+                                    || (receipts.contains(sent.cause())
+                                            && sent.to().equals(coordinator)))) {
                         followed.add(sent.id());
                     } else if (event instanceof Delivered got && followed.contains(got.id())) {
                         if (got.to().equals(coordinator)) {
@@ -101,9 +122,12 @@ record QuorumSets(StoryBuilder story, Change change) {
         Set<NodeId> told = new TreeSet<>();
         for (Noted noted : story.trace().events().noted(Fact.Stored.class)) {
             Fact.Stored stored = (Fact.Stored) noted.fact();
-            if (noted.atNanos() <= untilNanos && stored.holding() == Fact.Stored.Holding.DISCARDED
-                    && stored.version().equals(change.version()) && told.add(noted.node())) {
-                story.add(new Copy.HintDiscarded(noted.atNanos(), (Fact.Written) made.fact(), noted.node()));
+            if (noted.atNanos() <= untilNanos
+                    && stored.holding() == Fact.Stored.Holding.DISCARDED
+                    && stored.version().equals(change.version())
+                    && told.add(noted.node())) {
+                story.add(new Copy.HintDiscarded(
+                        noted.atNanos(), (Fact.Written) made.fact(), noted.node()));
             }
         }
     }
@@ -115,11 +139,17 @@ record QuorumSets(StoryBuilder story, Change change) {
             return;
         }
         Copies then = new Copies(change, story.part, served.atNanos());
-        if (then.presence() instanceof VersionPresence versions && versions.key().equals(read.command().key())) {
+        if (then.presence() instanceof VersionPresence versions
+                && versions.key().equals(read.command().key())) {
             List<HeldVersion> replicas = exchange.heard().stream()
                     .map(heard -> held(heard.replica(), heard.version(), versions))
                     .toList();
-            story.add(new Copy.Heard(served.atNanos(), read, change, served.node(), replicas,
+            story.add(new Copy.Heard(
+                    served.atNanos(),
+                    read,
+                    change,
+                    served.node(),
+                    replicas,
                     others(then, served.atNanos(), HeldVersion.nodes(replicas))));
         }
     }
@@ -129,11 +159,18 @@ record QuorumSets(StoryBuilder story, Change change) {
         VersionPresence versions = (VersionPresence) then.presence();
         List<NodeId> nodes = story.part.shard().nodes();
         List<HeldVersion> others = new ArrayList<>();
-        for (NodeId node : nodes.size() > NODES_AT_MOST || versions.merges() ? List.<NodeId>of() : nodes) {
+        for (NodeId node :
+                nodes.size() > NODES_AT_MOST || versions.merges() ? List.<NodeId>of() : nodes) {
             ReplicaState state = then.states.get(node);
-            List<Version> own = state == null ? List.of() : List.copyOf(state.versions(versions.key()));
-            if (!counted.contains(node) && story.timeline().crashes(node, 0).noneMatch(crash -> crash.fromNanos() <= atNanos) && (state == null || !state.keepsHint(change.version()))) {
-                others.add(held(node, own.isEmpty() ? Version.NONE : own.get(own.size() - 1), versions));
+            List<Version> own =
+                    state == null ? List.of() : List.copyOf(state.versions(versions.key()));
+            if (!counted.contains(node)
+                    && story.timeline()
+                            .crashes(node, 0)
+                            .noneMatch(crash -> crash.fromNanos() <= atNanos)
+                    && (state == null || !state.keepsHint(change.version()))) {
+                others.add(held(
+                        node, own.isEmpty() ? Version.NONE : own.get(own.size() - 1), versions));
             }
         }
         return List.copyOf(others);
@@ -141,6 +178,7 @@ record QuorumSets(StoryBuilder story, Change change) {
 
     private static HeldVersion held(NodeId node, Version version, VersionPresence versions) {
         Fact.Written write = versions.write(version);
-        return new HeldVersion(node, version, write == null ? Value.NIL : write.value(), versions.covers(version));
+        return new HeldVersion(
+                node, version, write == null ? Value.NIL : write.value(), versions.covers(version));
     }
 }

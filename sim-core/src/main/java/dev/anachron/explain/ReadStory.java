@@ -1,34 +1,23 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.Reason;
-
-import dev.anachron.trace.FaultType;
-
-import dev.anachron.check.invariant.Durability;
-
-import java.util.function.UnaryOperator;
-
 import dev.anachron.base.Command;
-import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
+import dev.anachron.check.invariant.Durability;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Reason;
 import dev.anachron.trace.ReplicaState;
 import dev.anachron.trace.RoleSpan;
-import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +47,8 @@ final class ReadStory {
     }
 
     /** The same steps with another conclusion. */
-    static List<Claim> of(Operation answer, List<Operation> blamed, Conclusion conclusion, StoryBuilder story) {
+    static List<Claim> of(
+            Operation answer, List<Operation> blamed, Conclusion conclusion, StoryBuilder story) {
         return new ReadStory(story, answer).tell(blamed, usual -> conclusion);
     }
 
@@ -80,7 +70,9 @@ final class ReadStory {
         Change change = missed.change();
         if (BelievedAnswers.tell(answer, story)) {
             story.add(new Step.Asked(answer.invokedNanos(), answer, null));
-            return story.end(sinceNanos, answer.returnedNanos(),
+            return story.end(
+                    sinceNanos,
+                    answer.returnedNanos(),
                     conclusion instanceof Conclusion.Unwritten
                             ? new Conclusion.Unwritten(story.latestNanos(0), answer)
                             : new Conclusion.Unexplained(story.latestNanos(0), answer));
@@ -99,8 +91,7 @@ final class ReadStory {
                         && one.id() != answer.id()
                         && one.invokedNanos() < answeredNanos)
                 .toList();
-        StoryBuilder.last(reads, OTHER_READS_AT_MOST)
-                .forEach(read -> tellOther(read, missed));
+        StoryBuilder.last(reads, OTHER_READS_AT_MOST).forEach(read -> tellOther(read, missed));
         tellExchange(missed.item());
         if (conclusion instanceof Conclusion.Unexplained odd) {
             conclusion = new Conclusion.Unexplained(story.latestNanos(odd.atNanos()), answer);
@@ -169,7 +160,8 @@ final class ReadStory {
                 concerned.stream()
                         .filter(node -> !copies.gains.containsKey(node))
                         .toList(),
- answeredNanos, exchange.heard().isEmpty());
+                answeredNanos,
+                exchange.heard().isEmpty());
         return paths.madeNanos(answer.invokedNanos());
     }
 
@@ -191,9 +183,9 @@ final class ReadStory {
             paths.tellUsurper();
             paths.tellLosses(node -> true);
             Stream.ofNullable(change.operation()).forEach(told -> {
- paths.tellHolders(told.returnedNanos());
- tellLoweredGuarantee(told, story);
- });
+                paths.tellHolders(told.returnedNanos());
+                tellLoweredGuarantee(told, story);
+            });
         } else if (!paths.tellLosses(server::equals)
                 && state.applied().position() < change.version().position()
                 && story.trace().events().hasNoted(Fact.Apply.class)) {
@@ -220,7 +212,7 @@ final class ReadStory {
         List<NodeId> asked =
                 exchange.heard().stream().map(Fact.Served.Heard::replica).toList();
         List<NodeId> lacking = asked.isEmpty() ? List.of(server) : asked;
-        
+
         paths.tellLosses(
                 node -> lacking.contains(node) || paths.copies.holders().isEmpty());
         paths.tellHolders(knownNanos);
@@ -255,15 +247,16 @@ final class ReadStory {
         return last;
     }
 
-
-
     /** A lease or a bound on staleness is only as good as the clock that measures it. */
     private void tellClock() {
         long atNanos = exchange.answeredNanos();
         long errorNanos = Stamps.clock(server, atNanos, story.trace()).wall().errorAt(atNanos);
-        boolean needed = story.causes.ways().stream().anyMatch(way -> way.clocks().contains(server))
-                || (story.causes.known() && story.strikes(0, atNanos).stream()
-                        .anyMatch(strike -> strike.began().description().type() == FaultType.CLOCK));
+        boolean needed = story.causes.ways().stream()
+                        .anyMatch(way -> way.clocks().contains(server))
+                || (story.causes.known()
+                        && story.strikes(0, atNanos).stream()
+                                .anyMatch(strike ->
+                                        strike.began().description().type() == FaultType.CLOCK));
         if (needed && errorNanos != 0 && story.trace().events().hasNoted(Fact.Role.class)) {
             story.add(new Copy.ClockError(atNanos, server, errorNanos));
         }
@@ -272,7 +265,9 @@ final class ReadStory {
     /** A node that stops waiting for others says so. */
     static void tellLoweredGuarantee(Operation operation, StoryBuilder story) {
         Reasons.between(story.trace(), operation.invokedNanos(), operation.returnedNanos()).stream()
-                .filter(reason -> reason.kind() == Reason.Kind.REFUSES && reason.node().equals(operation.servedBy()) && reason.party().equals(reason.node()))
+                .filter(reason -> reason.kind() == Reason.Kind.REFUSES
+                        && reason.node().equals(operation.servedBy())
+                        && reason.party().equals(reason.node()))
                 .findFirst()
                 .ifPresent(reason -> story.add(Reasons.claim(reason, "")));
     }
@@ -284,7 +279,10 @@ final class ReadStory {
         if (unnoted.applies()) {
             unnoted.tellMerge(key, 0, exchange.answeredNanos(), reason -> true);
             blamed.stream()
-                    .filter(one -> one.ok() && !one.isRead() && !one.equals(answer) && !one.precedes(answer))
+                    .filter(one -> one.ok()
+                            && !one.isRead()
+                            && !one.equals(answer)
+                            && !one.precedes(answer))
                     .limit(1)
                     .forEach(one -> story.add(RetryStory.result(one)));
         }
@@ -299,6 +297,5 @@ final class ReadStory {
                 .toList()) {
             new ChangePaths(story, Change.of(change), exchange.answeredNanos()).tellMade();
         }
-        
     }
 }

@@ -38,11 +38,11 @@ final class Reasons {
 
     /** The most frequent first. Each node's refusals of a type have its commonest reason, and nodes that share it are named together. */
     List<Path.Refused> refusals() {
- return sum(refusals);
- }
+        return sum(refusals);
+    }
 
- /** As {@link #refusals}. */
- static List<Path.Refused> sum(List<Path.Refused> refusals) {
+    /** As {@link #refusals}. */
+    static List<Path.Refused> sum(List<Path.Refused> refusals) {
         List<Path.Refused> byReason = Tally.sum(
                 refusals, one -> List.of(one.by(), one.type(), one.why()), Path.Refused::plus);
         List<Path.Refused> byNode =
@@ -52,9 +52,6 @@ final class Reasons {
 
     /** The most frequent first. */
     List<Path.Waited> waits() {
-        return Tally.sum(
-                waits,
-                Path.Waited::what,
-                Path.Waited::plus);
+        return Tally.sum(waits, Path.Waited::what, Path.Waited::plus);
     }
 }

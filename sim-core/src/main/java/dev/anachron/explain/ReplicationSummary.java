@@ -1,16 +1,16 @@
 package dev.anachron.explain;
 
-import dev.anachron.base.Value;
-
 import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Value;
+import dev.anachron.check.invariant.Roles;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
-import java.util.List;
-import dev.anachron.base.NodeId;
 import dev.anachron.trace.TraceEvent.Noted;
-import java.util.Optional;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.check.invariant.Roles;
+
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The cause of a story in which a change did not reach a node, or a node lost it. */
@@ -18,30 +18,32 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
 
     /** A change of leaders, a restart or another way in which nodes lost the change. */
     Optional<String> loss() {
-        return story.first(Step.Unaware.class).map(this::unaware)
+        return story.first(Step.Unaware.class)
+                .map(this::unaware)
                 .or(() -> story.first(Copy.LedOn.class).map(this::ledOn))
-                
                 .or(() -> story.first(Copy.Unsaved.class).map(this::unsaved))
                 .or(this::restart)
                 .or(() -> story.first(Copy.ElectedWithout.class).map(this::failover))
                 .or(() -> story.first(Copy.Gone.class).map(this::gone))
-                .or(() -> story.first(Copy.InPlace.class).map(this::inPlace))
-                ;
+                .or(() -> story.first(Copy.InPlace.class).map(this::inPlace));
     }
 
     /** Why a node did not have the change yet. */
     Optional<String> lag() {
-        return story.first(Step.ForeignMarker.class).map(this::marker)
+        return story.first(Step.ForeignMarker.class)
+                .map(this::marker)
                 .or(() -> story.first(Copy.Behind.class).map(this::behind))
                 .or(() -> story.first(Copy.Lacked.class).map(this::lacked))
                 .or(faults::messages)
                 .or(this::source)
-.or(this::separately);
+                .or(this::separately);
     }
 
     private String unaware(Step.Unaware unaware) {
-        return faults.isolated(unaware.own().node()) + " did not know of the new " + role(unaware.later()) + " "
-                + say.name(unaware.later().node()) + " and" + clock().map(clock -> ", " + clock + ",").orElse("") + " still "
+        return faults.isolated(unaware.own().node()) + " did not know of the new "
+                + role(unaware.later()) + " "
+                + say.name(unaware.later().node()) + " and"
+                + clock().map(clock -> ", " + clock + ",").orElse("") + " still "
                 + (story.has(Conclusion.Lost.class) ? "accepted writes" : "answered" + from());
     }
 
@@ -53,7 +55,8 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
 
     private String ledOn(Copy.LedOn led) {
         NodeId node = led.own().node();
-        return faults.isolated(node) + " still " + (story.has(Conclusion.Lost.class) ? "accepted writes" : "answered")
+        return faults.isolated(node) + " still "
+                + (story.has(Conclusion.Lost.class) ? "accepted writes" : "answered")
                 + " although " + say.name(led.later().node()) + " had become " + role(led.later())
                 + story.all(Path.Refused.class)
                         .filter(refused -> refused.by().equals(List.of(node)))
@@ -65,8 +68,9 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
     private String unsaved(Copy.Unsaved unsaved) {
         faults.mention(FaultType.CRASH);
         faults.mention(FaultType.RESTART);
-        return say.name(unsaved.node()) + " crashed without having saved " + unsaved.operation().command().text()
-                + " to its disk" + (unsaved.silent() ? " or told another node" : "");
+        return say.name(unsaved.node()) + " crashed without having saved "
+                + unsaved.operation().command().text() + " to its disk"
+                + (unsaved.silent() ? " or told another node" : "");
     }
 
     private static String role(Noted noted) {
@@ -74,9 +78,10 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
     }
 
     private Stream<Noted> elections() {
-        return story.all(Step.Stated.class).map(Step.Stated::noted).filter(noted -> Roles.leads(noted.fact()));
+        return story.all(Step.Stated.class)
+                .map(Step.Stated::noted)
+                .filter(noted -> Roles.leads(noted.fact()));
     }
-
 
     private Optional<String> restart() {
         List<NodeId> nodes = story.all(Copy.Gone.class)
@@ -96,7 +101,8 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
                 .orElse("");
         if (faults.needs(FaultType.POWER_CUT) && !faults.needs(FaultType.DISK)) {
             faults.mention(FaultType.POWER_CUT);
-            return Optional.of("the write had not yet been synced to " + disks + " when the power failed" + then);
+            return Optional.of("the write had not yet been synced to " + disks
+                    + " when the power failed" + then);
         }
         return Optional.of("the write was not on " + disks + then);
     }
@@ -104,29 +110,34 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
     private String failover(Copy.ElectedWithout without) {
         return acknowledged()
                 .map(early -> early + ", and " + tookOver(without))
-                .orElseGet(() -> say.name(without.node()) + " took over with a log that lacked the write"
-                        + faults.obstacle());
+                .orElseGet(() -> say.name(without.node())
+                        + " took over with a log that lacked the write" + faults.obstacle());
     }
 
     private Optional<String> acknowledged() {
         return story.all(Copy.Holders.class)
                 .filter(then -> !then.with().isEmpty()
-                        && story.all(Step.Acknowledged.class).anyMatch(told -> told.atNanos() == then.atNanos()))
+                        && story.all(Step.Acknowledged.class)
+                                .anyMatch(told -> told.atNanos() == then.atNanos()))
                 .findFirst()
                 .map(then -> "the write was acknowledged when "
                         + (then.with().size() == 1 || !then.without().isEmpty() ? "only " : "")
-                        + say.names(then.with()) + " had it" + faults.loweredGuarantee().orElseGet(faults::obstacle));
+                        + say.names(then.with()) + " had it"
+                        + faults.loweredGuarantee().orElseGet(faults::obstacle));
     }
 
     private String tookOver(Copy.ElectedWithout without) {
-        return say.name(without.node()) + " took over without it" + faults.afterCrash(without.atNanos());
+        return say.name(without.node()) + " took over without it"
+                + faults.afterCrash(without.atNanos());
     }
 
     private String gone(Copy.Gone gone) {
         String nodes = say.names(gone.nodes());
         if (!(gone.event() instanceof Noted noted && noted.fact() instanceof Fact.Stored)) {
             return nodes + " removed the write from the log"
-                    + (story.has(Step.Outdated.class) ? " on an outdated message" : faults.obstacle());
+                    + (story.has(Step.Outdated.class)
+                            ? " on an outdated message"
+                            : faults.obstacle());
         }
         return gone.change().command() instanceof Command.Delete
                 ? nodes + " forgot the deletion, while an older copy survived" + faults.obstacle()
@@ -134,8 +145,8 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
     }
 
     private String inPlace(Copy.InPlace other) {
-        return say.name(other.noted().node()) + " committed another entry at the same place of the log"
-                + faults.obstacle();
+        return say.name(other.noted().node())
+                + " committed another entry at the same place of the log" + faults.obstacle();
     }
 
     private String marker(Step.ForeignMarker marker) {
@@ -146,35 +157,46 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
     private String behind(Copy.Behind behind) {
         String node = elections()
                         .filter(noted -> noted.node().equals(behind.node())
-                                && ((Fact.Role) noted.fact()).epoch() > behind.change().version().epoch())
+                                && ((Fact.Role) noted.fact()).epoch()
+                                        > behind.change().version().epoch())
                         .findFirst()
                         .map(noted -> "the new " + role(noted) + " ")
                         .orElse("the replica ")
                 + say.name(behind.node());
-        return node + clock().map(clock -> ", " + clock + ",").orElse("") + " answered before it had "
-                + (behind.logged() ? "executed the write, which was already in its log" : "the write")
+        return node + clock().map(clock -> ", " + clock + ",").orElse("")
+                + " answered before it had "
+                + (behind.logged()
+                        ? "executed the write, which was already in its log"
+                        : "the write")
                 + faults.obstacle();
     }
 
     private String lacked(Copy.Lacked lacked) {
         if (story.has(Conclusion.Apart.class)) {
-            return say.names(story.all(Copy.Lacked.class).map(Copy.Lacked::node).distinct().toList())
+            return say.names(story.all(Copy.Lacked.class)
+                            .map(Copy.Lacked::node)
+                            .distinct()
+                            .toList())
                     + " accepted each write without having the other one" + faults.obstacle();
         }
         String node = say.name(lacked.node());
         return story.all(Copy.Older.class)
-                        .filter(older -> older.node().equals(lacked.node()) && !story.has(Path.Messages.class))
+                        .filter(older -> older.node().equals(lacked.node())
+                                && !story.has(Path.Messages.class))
                         .flatMap(older -> Stream.ofNullable(older.from()))
                         .findFirst()
-                        .map(from -> node + " stored an old copy from " + say.name(from) + " after the write")
-                        .orElseGet(() -> lacking(lacked.node()) + faults.loweredGuarantee().orElseGet(faults::obstacle))
+                        .map(from -> node + " stored an old copy from " + say.name(from)
+                                + " after the write")
+                        .orElseGet(() -> lacking(lacked.node())
+                                + faults.loweredGuarantee().orElseGet(faults::obstacle))
                 + " and answered" + (from().isEmpty() ? " without it" : from());
     }
 
     private Optional<String> source() {
         return story.first(Step.Answered.class)
                 .filter(answered -> !from().isEmpty()
-                        && (story.has(Conclusion.Stale.class) || story.has(Conclusion.WentBack.class)))
+                        && (story.has(Conclusion.Stale.class)
+                                || story.has(Conclusion.WentBack.class)))
                 .map(answered -> say.name(answered.server()) + " answered" + from()
                         + story.first(Step.Acknowledged.class)
                                 .map(told -> told.operation().servedBy())
@@ -192,21 +214,25 @@ record ReplicationSummary(Notation say, Claims story, CopyFaultSummary faults) {
                 .orElse("");
     }
 
-
     private Optional<String> separately() {
-        return story.first(Step.Answered.class).flatMap(one -> story.all(Step.Completed.class)
-                .filter(other -> !one.operation().isRead() && !other.server().equals(one.server()))
-                .findFirst()
-                .map(other -> say.name(one.server()) + " answered it, while another node, " + say.name(other.server())
-                        + ", answered " + say.own(other.operation()) + " with " + Value.brief(other.operation().value())));
+        return story.first(Step.Answered.class)
+                .flatMap(one -> story.all(Step.Completed.class)
+                        .filter(other ->
+                                !one.operation().isRead() && !other.server().equals(one.server()))
+                        .findFirst()
+                        .map(other -> say.name(one.server()) + " answered it, while another node, "
+                                + say.name(other.server()) + ", answered "
+                                + say.own(other.operation()) + " with "
+                                + Value.brief(other.operation().value())));
     }
-
 
     /** Without a disturbed message, the cause is that the writer did not wait. */
     private String lacking(NodeId node) {
         return story.first(Copy.Confirmed.class)
-                        .filter(write -> !write.replicas().contains(node) && !story.has(Path.Messages.class))
-                        .map(write -> say.name(write.node()) + " had not waited for " + say.name(node) + ", which")
+                        .filter(write ->
+                                !write.replicas().contains(node) && !story.has(Path.Messages.class))
+                        .map(write -> say.name(write.node()) + " had not waited for "
+                                + say.name(node) + ", which")
                         .orElseGet(() -> say.name(node))
                 + " did not have the write";
     }

@@ -1,30 +1,27 @@
 package dev.anachron.explain;
 
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-
-import dev.anachron.trace.Reason;
-
-import dev.anachron.trace.CausalGraph;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.DescriptionSearch;
-import dev.anachron.check.Dossier;
 import dev.anachron.base.Fingerprint;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Dossier;
+import dev.anachron.explain.ConsensusClaim.Miscounted;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.Reason;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent;
-
-import dev.anachron.explain.ConsensusClaim.Miscounted;
-import java.util.Deque;
-import java.util.ArrayDeque;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The messages that a node had got from other nodes when it decided something, each with the request that it answered. */
 final class Replies {
@@ -71,10 +68,18 @@ final class Replies {
     }
 
     private @Nullable Reply take(TraceEvent event, List<NodeId> nodes) {
-        if (event instanceof Sent sent && nodes.contains(sent.from()) && nodes.contains(sent.to())) {
+        if (event instanceof Sent sent
+                && nodes.contains(sent.from())
+                && nodes.contains(sent.to())) {
             sends.put(sent.id(), sent);
             if (sent.from().equals(node)) {
-                latest.merge(key(sent), sent, (old, next) -> Fingerprint.of(old.message()) == Fingerprint.of(next.message()) ? old : next);
+                latest.merge(
+                        key(sent),
+                        sent,
+                        (old, next) ->
+                                Fingerprint.of(old.message()) == Fingerprint.of(next.message())
+                                        ? old
+                                        : next);
             }
         } else if (event instanceof Delivered message) {
             Sent sent = sends.get(message.id());
@@ -83,7 +88,9 @@ final class Replies {
             } else if (sent != null && sent.to().equals(node)) {
                 return remember(message, sent);
             }
-        } else if (event instanceof ProcessChanged change && change.node().equals(node) && change.change() == ProcessChanged.Change.CRASHED) {
+        } else if (event instanceof ProcessChanged change
+                && change.node().equals(node)
+                && change.change() == ProcessChanged.Change.CRASHED) {
             latest.clear();
             recent.clear();
         }
@@ -93,7 +100,8 @@ final class Replies {
     private Reply remember(Delivered message, Sent sent) {
         Sent request = requests.get(sent.cause());
         // A node that joins a view change sends the same kind of message, and answers nothing.
-        boolean answers = request != null && !request.message().type().equals(sent.message().type());
+        boolean answers = request != null
+                && !request.message().type().equals(sent.message().type());
         Reply reply = new Reply(message, sent, answers ? request : null);
         recent.add(reply);
         if (recent.size() > REMEMBERED) {
@@ -114,13 +122,24 @@ final class Replies {
     List<Reply> round(String era, long epoch) {
         Sent asked = trigger == null ? null : trigger.request();
         if (asked != null) {
-            return recent.stream().filter(reply -> {
-                Sent request = reply.request();
-                return request != null && request.message().type().equals(asked.message().type()) && reply.message().atNanos() >= beganNanos(request);
-            }).toList();
+            return recent.stream()
+                    .filter(reply -> {
+                        Sent request = reply.request();
+                        return request != null
+                                && request.message()
+                                        .type()
+                                        .equals(asked.message().type())
+                                && reply.message().atNanos() >= beganNanos(request);
+                    })
+                    .toList();
         }
-        List<Reply> named = recent.stream().filter(reply -> DescriptionSearch.saysNumber(reply.message().message(), era, epoch)).toList();
-        return named.stream().filter(reply -> reply.type().equals(named.get(named.size() - 1).type())).toList();
+        List<Reply> named = recent.stream()
+                .filter(reply ->
+                        DescriptionSearch.saysNumber(reply.message().message(), era, epoch))
+                .toList();
+        return named.stream()
+                .filter(reply -> reply.type().equals(named.get(named.size() - 1).type()))
+                .toList();
     }
 
     /** Why a reply of a round must not count for a decision; empty if it may. */
@@ -134,26 +153,37 @@ final class Replies {
             flaw = Miscounted.Flaw.REFUSAL;
         } else if (request.atNanos() < beganNanos(request)) {
             flaw = Miscounted.Flaw.OLD;
-        } else if (round.subList(0, round.indexOf(reply)).stream().anyMatch(other -> other.from().equals(reply.from()) && other.sent().message().equals(reply.sent().message()))) {
+        } else if (round.subList(0, round.indexOf(reply)).stream()
+                .anyMatch(other -> other.from().equals(reply.from())
+                        && other.sent().message().equals(reply.sent().message()))) {
             flaw = Miscounted.Flaw.REPEATED;
         }
         return Optional.ofNullable(flaw).map(one -> claim(decision, reply, one, request));
     }
 
     private boolean isRefusal(Sent sent) {
-        return trace.reasons().stream().anyMatch(reason -> reason.cause() == sent.cause() && reason.kind() == Reason.Kind.REFUSES && reason.party().equals(node));
+        return trace.reasons().stream()
+                .anyMatch(reason -> reason.cause() == sent.cause()
+                        && reason.kind() == Reason.Kind.REFUSES
+                        && reason.party().equals(node));
     }
 
     /** The last reply of the deciding type that came after this moment, and answered a request from before it. */
     Optional<Miscounted> askedBefore(long sinceNanos, Noted decision, Predicate<NodeId> senders) {
         String type = trigger == null ? "" : trigger.type();
         return recent.stream()
-                .filter(reply -> reply.type().equals(type) && reply.message().atNanos() >= sinceNanos && senders.test(reply.from()))
-                .flatMap(reply -> Stream.ofNullable(reply.request()).filter(request -> request.atNanos() < sinceNanos).map(request -> claim(decision, reply, Miscounted.Flaw.OLD, request)))
+                .filter(reply -> reply.type().equals(type)
+                        && reply.message().atNanos() >= sinceNanos
+                        && senders.test(reply.from()))
+                .flatMap(reply -> Stream.ofNullable(reply.request())
+                        .filter(request -> request.atNanos() < sinceNanos)
+                        .map(request -> claim(decision, reply, Miscounted.Flaw.OLD, request)))
                 .reduce((one, later) -> later);
     }
 
-    private static Miscounted claim(Noted decision, Reply reply, Miscounted.Flaw flaw, Sent request) {
-        return new Miscounted(reply.message().atNanos(), decision, reply.message(), flaw, request.atNanos());
+    private static Miscounted claim(
+            Noted decision, Reply reply, Miscounted.Flaw flaw, Sent request) {
+        return new Miscounted(
+                reply.message().atNanos(), decision, reply.message(), flaw, request.atNanos());
     }
 }

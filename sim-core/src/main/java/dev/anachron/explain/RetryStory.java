@@ -1,19 +1,19 @@
 package dev.anachron.explain;
 
-import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.trace.Disturbance;
-import dev.anachron.history.History;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import java.util.Objects;
-import dev.anachron.history.Operation;
-import java.util.Optional;
-import java.util.stream.Stream;
-import dev.anachron.trace.TraceEvent;
-
 import dev.anachron.explain.Executions.Attempts;
 import dev.anachron.explain.Executions.Execution;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The steps by which one request took effect twice: the answer that did not arrive, and the retry or the network's copy. */
 final class RetryStory {
@@ -21,42 +21,71 @@ final class RetryStory {
     private RetryStory() {}
 
     /** Tells them if they explain a wrong answer, and then returns the conclusion. */
-    static Optional<Conclusion> tell(Operation answer, List<Operation> blamed, MissedChange missed, StoryBuilder story) {
+    static Optional<Conclusion> tell(
+            Operation answer, List<Operation> blamed, MissedChange missed, StoryBuilder story) {
         boolean surplus = missed.conclusion() instanceof Conclusion.Unexplained;
         Change change = missed.change();
         if (!surplus && (change == null || answer.version().compareTo(change.version()) <= 0)) {
             return Optional.empty();
         }
         History history = story.part.history();
-        long untilNanos = blamed.stream().mapToLong(Operation::latestEffectNanos).reduce(answer.returnedNanos(), Math::max);
-        return new Executions(answer.command().key(), Objects.requireNonNull(answer.servedBy()), untilNanos, story.trace())
+        long untilNanos = blamed.stream()
+                .mapToLong(Operation::latestEffectNanos)
+                .reduce(answer.returnedNanos(), Math::max);
+        return new Executions(
+                        answer.command().key(),
+                        Objects.requireNonNull(answer.servedBy()),
+                        untilNanos,
+                        story.trace())
                 .repeated().stream()
-                .filter(one -> history.find(one.operation).filter(request -> VersionConflicts.overwrites(request.command())
-                        ? isShownAgain(one, answer, blamed, surplus)
-                        : surplus).isPresent())
-                .min(Comparator.comparing(one -> blamed.stream().noneMatch(other -> other.id() == one.operation)))
-                .map(one -> tell(one, history.find(one.operation).orElseThrow(), answer, blamed, story));
+                        .filter(one -> history.find(one.operation)
+                                .filter(request -> VersionConflicts.overwrites(request.command())
+                                        ? isShownAgain(one, answer, blamed, surplus)
+                                        : surplus)
+                                .isPresent())
+                        .min(Comparator.comparing(one ->
+                                blamed.stream().noneMatch(other -> other.id() == one.operation)))
+                        .map(one -> tell(
+                                one,
+                                history.find(one.operation).orElseThrow(),
+                                answer,
+                                blamed,
+                                story));
     }
 
     /** A second write of the same value only matters if a read returned that second version. */
-    private static boolean isShownAgain(Attempts request, Operation answer, List<Operation> blamed, boolean anyRead) {
+    private static boolean isShownAgain(
+            Attempts request, Operation answer, List<Operation> blamed, boolean anyRead) {
         return (anyRead ? blamed.stream() : Stream.of(answer))
                 .anyMatch(read -> read.isRead()
-                        && request.executions.stream().skip(1).anyMatch(again -> again.version().equals(read.version())));
+                        && request.executions.stream()
+                                .skip(1)
+                                .anyMatch(again -> again.version().equals(read.version())));
     }
 
-    private static Conclusion tell(Attempts attempts, Operation operation, Operation answer, List<Operation> blamed, StoryBuilder story) {
+    private static Conclusion tell(
+            Attempts attempts,
+            Operation operation,
+            Operation answer,
+            List<Operation> blamed,
+            StoryBuilder story) {
         Execution first = attempts.executions.get(0);
         Execution second = attempts.executions.get(1);
-        story.add(new Copy.Executed(first.event().atNanos(), operation, first.node(), first.version(), false));
+        story.add(new Copy.Executed(
+                first.event().atNanos(), operation, first.node(), first.version(), false));
         tellRepetition(attempts, operation, second.event().atNanos(), story);
-        story.add(new Copy.Executed(second.event().atNanos(), operation, second.node(), second.version(), true));
+        story.add(new Copy.Executed(
+                second.event().atNanos(), operation, second.node(), second.version(), true));
         story.goBackFrom(second.event());
-        List<Operation> others = blamed.stream().filter(one -> one.ok() && !one.equals(operation) && !one.equals(answer)).toList();
+        List<Operation> others = blamed.stream()
+                .filter(one -> one.ok() && !one.equals(operation) && !one.equals(answer))
+                .toList();
         StoryBuilder.last(others, 2).forEach(one -> story.add(result(one)));
         story.add(result(answer));
-        long lastNanos = attempts.executions.get(attempts.executions.size() - 1).event().atNanos();
-        return new Conclusion.DoneAgain(story.latestNanos(lastNanos), operation, attempts.executions.size());
+        long lastNanos =
+                attempts.executions.get(attempts.executions.size() - 1).event().atNanos();
+        return new Conclusion.DoneAgain(
+                story.latestNanos(lastNanos), operation, attempts.executions.size());
     }
 
     /** The step with which a client got its result. */
@@ -70,13 +99,19 @@ final class RetryStory {
                 : new Step.Acknowledged(operation.returnedNanos(), operation);
     }
 
-    private static void tellRepetition(Attempts attempts, Operation operation, long againNanos, StoryBuilder story) {
-        List<Delivered> arrivals = attempts.arrivals.stream().filter(got -> got.atNanos() <= againNanos).toList();
+    private static void tellRepetition(
+            Attempts attempts, Operation operation, long againNanos, StoryBuilder story) {
+        List<Delivered> arrivals = attempts.arrivals.stream()
+                .filter(got -> got.atNanos() <= againNanos)
+                .toList();
         Delivered last = arrivals.isEmpty() ? null : arrivals.get(arrivals.size() - 1);
-        if (last != null && last.disturbance() != null && last.disturbance().effect() == Disturbance.Effect.DUPLICATED) {
+        if (last != null
+                && last.disturbance() != null
+                && last.disturbance().effect() == Disturbance.Effect.DUPLICATED) {
             attempts.requests.stream()
                     .filter(sent -> sent.id() == last.id())
-                    .forEach(sent -> story.add(new Step.Disturbed(last.atNanos(), last, sent.atNanos())));
+                    .forEach(sent ->
+                            story.add(new Step.Disturbed(last.atNanos(), last, sent.atNanos())));
             return;
         }
         attempts.requests.stream()
@@ -93,7 +128,8 @@ final class RetryStory {
     private static void tellMissingAnswer(Attempts attempts, long retryNanos, StoryBuilder story) {
         MessageEnds ends = new MessageEnds(story, retryNanos);
         boolean answered = attempts.answers.stream().anyMatch(sent -> sent.atNanos() < retryNanos);
-        (answered ? attempts.answers : attempts.requests).stream().filter(sent -> sent.atNanos() < retryNanos).forEach(ends::follow);
+        (answered ? attempts.answers : attempts.requests)
+                .stream().filter(sent -> sent.atNanos() < retryNanos).forEach(ends::follow);
         for (TraceEvent event : story.trace().events()) {
             if (ends.isOver(event)) {
                 break;

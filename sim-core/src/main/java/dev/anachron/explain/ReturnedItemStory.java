@@ -1,12 +1,11 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.Reason;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Sent;
@@ -26,7 +25,8 @@ final class ReturnedItemStory {
         merge(removal, item, read.returnedNanos(), story).ifPresent(merge -> {
             story.add(merge);
             Reasons.between(story.trace(), merge.atNanos(), read.returnedNanos()).stream()
-                    .filter(reason -> reason.cause() == merge.message().number() && reason.kind() == Reason.Kind.REFUSES)
+                    .filter(reason -> reason.cause() == merge.message().number()
+                            && reason.kind() == Reason.Kind.REFUSES)
                     .findFirst()
                     .ifPresent(reason -> story.add(new Copy.Decided(reason.atNanos(), reason)));
             story.goBackFrom(merge.message());

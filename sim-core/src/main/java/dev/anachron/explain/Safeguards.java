@@ -4,6 +4,7 @@ import dev.anachron.trace.Reason;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Input;
+
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,16 +1,9 @@
 package dev.anachron.explain;
 
-import java.util.stream.Stream;
-
 import dev.anachron.base.NodeId;
-import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Verdict;
-import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.coordination.Wakings;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.CausalGraph;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.ArrayList;
@@ -20,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What happened to the clients of a coordination service: sessions, locks and offices, and the changes of which they were told. */
 final class SessionSteps {
@@ -68,9 +62,12 @@ final class SessionSteps {
     static List<Claim> between(Dossier run, long fromNanos, long toNanos, NodeId client) {
         List<Claim> steps = of(run).stream()
                 .filter(step -> step.atNanos() >= fromNanos && step.atNanos() <= toNanos)
-                .filter(step -> !(step instanceof Step.Woken woken) || woken.waking().clients().contains(client))
+                .filter(step -> !(step instanceof Step.Woken woken)
+                        || woken.waking().clients().contains(client))
                 .toList();
-        return Stream.concat(StoryBuilder.last(steps, IN_AN_OUTAGE).stream(), AbandonedNodes.blocking(client, fromNanos, toNanos, run).stream()).toList();
+        return Stream.concat(
+                        StoryBuilder.last(steps, IN_AN_OUTAGE).stream(),
+                        AbandonedNodes.blocking(client, fromNanos, toNanos, run).stream())
+                .toList();
     }
-
 }

@@ -1,15 +1,16 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.CausalGraph;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.spi.Fact;
-import java.util.List;
-import dev.anachron.trace.TraceEvent.Noted;
-import java.util.Optional;
 import dev.anachron.check.coordination.SessionLifetime;
+import dev.anachron.spi.Fact;
 import dev.anachron.spi.SessionMessage;
+import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+import java.util.Optional;
 
 /** The story of a broken promise of a coordination service. */
 final class SessionStory {
@@ -23,7 +24,9 @@ final class SessionStory {
         if (last.fact() instanceof Fact.SessionEnds) {
             return ofEarlyEnd(last, story);
         }
-        List<Claim> all = SessionSteps.of(story.part).stream().filter(step -> step.atNanos() <= last.atNanos()).toList();
+        List<Claim> all = SessionSteps.of(story.part).stream()
+                .filter(step -> step.atNanos() <= last.atNanos())
+                .toList();
         List<Claim> recent = StoryBuilder.last(all, STEPS_AT_MOST);
         for (Claim step : all) {
             if (step instanceof Step.Holder holder && facts.contains(holder.noted())) {
@@ -48,22 +51,31 @@ final class SessionStory {
                 .takeWhile(noted -> !noted.equals(taken))
                 .filter(noted -> noted.node().equals(taken.node()))
                 .reduce((one, later) -> later)
-                .filter(noted -> noted.fact() instanceof Fact.Informed informed && informed.isNews())
+                .filter(noted ->
+                        noted.fact() instanceof Fact.Informed informed && informed.isNews())
                 .isPresent();
     }
 
     private static void tellAnswers(List<Noted> facts, StoryBuilder story) {
         CausalGraph.causes(story.trace().events(), facts).forEach((event, links) -> {
             Noted noted = (Noted) event;
-            if (noted.fact() instanceof Fact.Informed && !links.isEmpty() && links.get(0).input() instanceof Delivered answer) {
+            if (noted.fact() instanceof Fact.Informed
+                    && !links.isEmpty()
+                    && links.get(0).input() instanceof Delivered answer) {
                 story.add(new Step.Informed(noted.atNanos(), noted, answer.from()));
-                story.trace().of(Delivered.class)
+                story.trace()
+                        .of(Delivered.class)
                         .takeWhile(one -> one.atNanos() < noted.atNanos())
-                        .filter(one -> one.atNanos() > facts.get(0).atNanos() && one.from().equals(noted.node())
-                                && one.to().equals(answer.from()) && one.message() instanceof SessionMessage.Connect)
+                        .filter(one -> one.atNanos() > facts.get(0).atNanos()
+                                && one.from().equals(noted.node())
+                                && one.to().equals(answer.from())
+                                && one.message() instanceof SessionMessage.Connect)
                         .reduce((one, later) -> later)
                         .ifPresent(one -> story.add(new CoordinationClaim.Connected(
-                                one.atNanos(), one.from(), one.to(), ((SessionMessage.Connect) one.message()).seen().position())));
+                                one.atNanos(),
+                                one.from(),
+                                one.to(),
+                                ((SessionMessage.Connect) one.message()).seen().position())));
             }
         });
     }
@@ -76,7 +88,8 @@ final class SessionStory {
                 .findFirst();
         election.ifPresent(story::state);
         story.state(end);
-        story.add(new CoordinationClaim.EndedEarly(end.atNanos(), end, sinceNanos, election.isPresent()));
+        story.add(new CoordinationClaim.EndedEarly(
+                end.atNanos(), end, sinceNanos, election.isPresent()));
         return story.end(sinceNanos, end.atNanos(), null);
     }
 }

@@ -14,8 +14,16 @@ import dev.anachron.base.Version;
  * @param byClock whether the number is what the node's wall clock showed
  * @param errorNanos how far that clock was ahead
  */
-public record Stamp(long atNanos, NodeId node, NodeId client, Command command, Value value, Version version,
-        long unitNanos, boolean byClock, long errorNanos) {
+public record Stamp(
+        long atNanos,
+        NodeId node,
+        NodeId client,
+        Command command,
+        Value value,
+        Version version,
+        long unitNanos,
+        boolean byClock,
+        long errorNanos) {
 
     public boolean isTime() {
         return unitNanos > 0;
@@ -24,7 +32,8 @@ public record Stamp(long atNanos, NodeId node, NodeId client, Command command, V
     /** {@code 1.505 s}, as precise as it takes to tell it from the other one; or the plain number. */
     public String text(Stamp other) {
         return isTime()
-                ? SimTime.moment(version.position() * unitNanos, other.version.position() * unitNanos)
+                ? SimTime.moment(
+                        version.position() * unitNanos, other.version.position() * unitNanos)
                 : Long.toString(version.position());
     }
 
@@ -35,6 +44,17 @@ public record Stamp(long atNanos, NodeId node, NodeId client, Command command, V
 
     /** A number that competes with a timestamp is one, too, even if its node had counted on from an earlier one. */
     Stamp comparedWith(Stamp other) {
-        return isTime() ? this : new Stamp(atNanos, node, client, command, value, version, other.unitNanos, false, errorNanos);
+        return isTime()
+                ? this
+                : new Stamp(
+                        atNanos,
+                        node,
+                        client,
+                        command,
+                        value,
+                        version,
+                        other.unitNanos,
+                        false,
+                        errorNanos);
     }
 }

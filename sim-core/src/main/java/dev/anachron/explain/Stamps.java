@@ -1,21 +1,21 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.CausalGraph;
 import dev.anachron.base.ClockLine;
 import dev.anachron.base.Command;
-import dev.anachron.spi.Fact;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import java.util.Objects;
-import dev.anachron.history.Operation;
-import java.util.Optional;
 import dev.anachron.base.SimTime;
-import dev.anachron.trace.Trace;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-
+import dev.anachron.history.Operation;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.ClockChanged;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Finds out whether the numbers of versions are readings of clocks. */
 final class Stamps {
@@ -31,7 +31,8 @@ final class Stamps {
     static Optional<Stamp> of(Version version, long untilNanos, Trace trace) {
         Noted last = null;
         for (Noted noted : trace.events().noted(Fact.Written.class)) {
-            if (noted.atNanos() <= untilNanos && ((Fact.Written) noted.fact()).version().equals(version)) {
+            if (noted.atNanos() <= untilNanos
+                    && ((Fact.Written) noted.fact()).version().equals(version)) {
                 last = noted;
             }
         }
@@ -51,25 +52,40 @@ final class Stamps {
     /** Of an acknowledged write or deletion; from its answer if no node noted it. */
     static Stamp of(Operation write, Trace trace) {
         Command command = write.command();
-        return of(write.version(), write.returnedNanos(), trace).orElseGet(() -> of(
-                new Fact.Written(write.version(), write.client(), command, command.appliedTo(Value.NIL)),
-                Objects.requireNonNull(write.servedBy()),
-                write.invokedNanos(),
-                Exchange.of(write, trace).answeredNanos(),
-                trace));
+        return of(write.version(), write.returnedNanos(), trace)
+                .orElseGet(() -> of(
+                        new Fact.Written(
+                                write.version(),
+                                write.client(),
+                                command,
+                                command.appliedTo(Value.NIL)),
+                        Objects.requireNonNull(write.servedBy()),
+                        write.invokedNanos(),
+                        Exchange.of(write, trace).answeredNanos(),
+                        trace));
     }
 
-    private static Stamp of(Fact.Written write, NodeId node, long beganNanos, long atNanos, Trace trace) {
+    private static Stamp of(
+            Fact.Written write, NodeId node, long beganNanos, long atNanos, Trace trace) {
         ClockChanged clock = clock(node, atNanos, trace);
         long latestNanos = clock.wall().at(atNanos) + clock.uncertaintyNanos();
         long earliestNanos = clock.wall().at(Math.max(beganNanos, clock.atNanos()));
         long number = write.version().position();
         long unitNanos = UNITS.stream()
-                .filter(unit -> number >= Math.max(LEAST_READING, earliestNanos / unit) && number <= latestNanos / unit + 1)
+                .filter(unit -> number >= Math.max(LEAST_READING, earliestNanos / unit)
+                        && number <= latestNanos / unit + 1)
                 .findFirst()
                 .orElse(0L);
-        return new Stamp(atNanos, node, write.client(), write.command(), write.value(), write.version(),
-                unitNanos, unitNanos > 0, clock.wall().errorAt(atNanos));
+        return new Stamp(
+                atNanos,
+                node,
+                write.client(),
+                write.command(),
+                write.value(),
+                write.version(),
+                unitNanos,
+                unitNanos > 0,
+                clock.wall().errorAt(atNanos));
     }
 
     /** The clocks of a node at a moment. */

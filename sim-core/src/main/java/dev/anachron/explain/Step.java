@@ -131,6 +131,4 @@ public sealed interface Step extends Claim {
      */
     record Completed(long atNanos, Operation operation, NodeId server, int number)
             implements Step, OfOperation {}
-
-    
 }

@@ -1,23 +1,21 @@
 package dev.anachron.explain;
 
-import java.util.stream.Collectors;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.trace.Events;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import java.util.SortedMap;
-import java.util.TreeMap;
-
-import java.util.Comparator;
-import java.util.List;
-import dev.anachron.trace.TraceEvent;
-
+import dev.anachron.explain.ConsensusClaim.Decision;
 import dev.anachron.explain.ConsensusClaim.Miscounted;
 import dev.anachron.explain.ConsensusClaim.Reported;
-import dev.anachron.explain.ConsensusClaim.Decision;
+import dev.anachron.trace.Events;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Puts steps in the order of time. Within an instant, a cause comes before its effects. */
 final class StepOrder {
@@ -27,7 +25,10 @@ final class StepOrder {
         steps.sort(Comparator.comparingLong(Claim::atNanos).thenComparingInt(StepOrder::rank));
         // The steps whose events are known take each other's places in the order of the trace.
         Map<Claim, Long> places = places(steps, events);
-        List<Claim> known = steps.stream().filter(places::containsKey).sorted(Comparator.comparingLong(step -> places.getOrDefault(step, 0L))).toList();
+        List<Claim> known = steps.stream()
+                .filter(places::containsKey)
+                .sorted(Comparator.comparingLong(step -> places.getOrDefault(step, 0L)))
+                .toList();
         int next = 0;
         for (int i = 0; i < steps.size(); i++) {
             if (places.containsKey(steps.get(i))) {
@@ -38,9 +39,13 @@ final class StepOrder {
 
     /** For steps that share their instant, the number of facts and deliveries up to their events. */
     private static Map<Claim, Long> places(List<Claim> steps, Events events) {
-        SortedMap<Long, List<Claim>> tied = steps.stream().filter(step -> event(step) != null).collect(Collectors.groupingBy(Claim::atNanos, TreeMap::new, Collectors.toList()));
+        SortedMap<Long, List<Claim>> tied = steps.stream()
+                .filter(step -> event(step) != null)
+                .collect(Collectors.groupingBy(Claim::atNanos, TreeMap::new, Collectors.toList()));
         tied.values().removeIf(some -> some.size() < 2);
-        boolean messages = tied.values().stream().flatMap(List::stream).anyMatch(step -> event(step) instanceof Delivered);
+        boolean messages = tied.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(step -> event(step) instanceof Delivered);
         Iterable<? extends TraceEvent> needed = messages ? events : events.insights();
         Map<Claim, Long> places = new LinkedHashMap<>();
         long place = 0;
@@ -48,7 +53,8 @@ final class StepOrder {
             if (tied.isEmpty() || event.atNanos() > tied.lastKey()) {
                 break;
             }
-            // A fault and the changes of processes that it makes share a place, so that their ranks decide.
+            // A fault and the changes of processes that it makes share a place, so that their ranks
+            // decide.
             boolean counts = event instanceof Noted || event instanceof Delivered;
             place += counts ? 2 : 0;
             for (Claim step : tied.getOrDefault(event.atNanos(), List.of())) {
@@ -62,7 +68,9 @@ final class StepOrder {
 
     private static boolean is(TraceEvent event, @Nullable TraceEvent told) {
         return event instanceof ProcessChanged one && told instanceof ProcessChanged other
-                ? one.node().equals(other.node()) && one.change() == other.change() && one.fault() == other.fault()
+                ? one.node().equals(other.node())
+                        && one.change() == other.change()
+                        && one.fault() == other.fault()
                 : event.equals(told);
     }
 
@@ -77,7 +85,6 @@ final class StepOrder {
         return claim instanceof ConsensusClaim ? 3 : 4;
     }
 
-
     private static @Nullable TraceEvent event(Claim step) {
         if (step instanceof Miscounted wrong) {
             return wrong.reply();
@@ -90,7 +97,8 @@ final class StepOrder {
         } else if (step instanceof Step.Fault fault) {
             return fault.event();
         } else if (step instanceof Step.Processes some) {
-            return new ProcessChanged(some.atNanos(), some.nodes().get(0), some.change(), null, some.fault());
+            return new ProcessChanged(
+                    some.atNanos(), some.nodes().get(0), some.change(), null, some.fault());
         } else if (step instanceof Copy.Made made) {
             return made.noted();
         }

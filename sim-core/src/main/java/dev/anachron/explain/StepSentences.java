@@ -7,7 +7,6 @@ import dev.anachron.base.Value;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
-import dev.anachron.spi.Znodes;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Disturbance.Effect;
 import dev.anachron.trace.TraceEvent.ClockChanged;
@@ -101,7 +100,8 @@ record StepSentences(Notation say) {
             Noted newer = late.newer();
             return say.name(late.noted().node())
                     + " took " + client + "'s write"
-                    + (newer == null ? ": it had not taken a write with a newer token yet."
+                    + (newer == null
+                            ? ": it had not taken a write with a newer token yet."
                             : ", although it had already taken "
                                     + Notation.content((Fact.Apply) newer.fact()) + ".");
         } else if (step instanceof Step.Completed done) {
@@ -187,8 +187,6 @@ record StepSentences(Notation say) {
                 + " since " + SimTime.moment(effect == null ? message.arrivedNanos() : sentNanos)
                 + ".";
     }
-
-
 
     private String ofSession(Step step) {
         if (step instanceof Step.Woken woken) {

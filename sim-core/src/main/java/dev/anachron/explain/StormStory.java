@@ -1,20 +1,19 @@
 package dev.anachron.explain;
 
-import java.util.ArrayList;
 import dev.anachron.trace.CausalGraph;
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.CausalGraph.Link;
-import java.util.Optional;
-import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.trace.TraceEvent.TimerFired;
+import dev.anachron.trace.Storm;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Input;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
 
-import dev.anachron.trace.Storm;
-
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The story of a storm: the faults before it, the loop that feeds it, and whether clients were still served. */
 final class StormStory {
@@ -40,16 +39,22 @@ final class StormStory {
         List<TraceEvent> typical = trace.events().stream()
                 .filter(event -> event.atNanos() >= storm.fromNanos())
                 .filter(event -> storm.kind() == Storm.Kind.TIMERS
-                        ? event instanceof TimerFired fired && fired.node().equals(storm.node()) && List.of(type(fired), fired.timer().getClass().getSimpleName()).contains(storm.type())
+                        ? event instanceof TimerFired fired
+                                && fired.node().equals(storm.node())
+                                && List.of(type(fired), fired.timer().getClass().getSimpleName())
+                                        .contains(storm.type())
                         : event instanceof Sent sent && sent.message().type().equals(storm.type()))
                 .limit(SETTLED)
                 .toList();
         List<Input> inputs = new ArrayList<>();
-        for (List<Link> links : CausalGraph.causes(trace.events(), StoryBuilder.last(typical, 1)).values()) {
+        for (List<Link> links : CausalGraph.causes(trace.events(), StoryBuilder.last(typical, 1))
+                .values()) {
             for (Link link : links) {
                 Input last = links.get(0).input();
                 inputs.add(0, link.input());
-                if (inputs.size() > 1 && link.input().process().equals(last.process()) && type(link.input()).equals(type(last))) {
+                if (inputs.size() > 1
+                        && link.input().process().equals(last.process())
+                        && type(link.input()).equals(type(last))) {
                     return Optional.of(new NodeClaim.Loop(last.atNanos(), List.copyOf(inputs)));
                 }
             }

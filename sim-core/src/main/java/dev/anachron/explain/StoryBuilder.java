@@ -18,7 +18,6 @@ import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -125,8 +124,12 @@ final class StoryBuilder {
      * @param untilNanos later faults are left out
      */
     List<Claim> end(long sinceNanos, long untilNanos, @Nullable Conclusion conclusion) {
-        decisions().steps(latestNanos(untilNanos), conclusion instanceof Conclusion.Lost).forEach(this::add);
-        new Claims(List.copyOf(steps)).all(ConsensusClaim.Decision.class).forEach(one -> goBackFrom(one.noted()));
+        decisions()
+                .steps(latestNanos(untilNanos), conclusion instanceof Conclusion.Lost)
+                .forEach(this::add);
+        new Claims(List.copyOf(steps))
+                .all(ConsensusClaim.Decision.class)
+                .forEach(one -> goBackFrom(one.noted()));
         addDisturbedCauses();
         addFaults(sinceNanos, untilNanos);
         List<Claim> all = new ArrayList<>(steps);
@@ -142,7 +145,6 @@ final class StoryBuilder {
     private WrongDecisions decisions() {
         return new WrongDecisions(new NodeFacts(part), new Claims(List.copyOf(steps)));
     }
-
 
     private void addDisturbedCauses() {
         Set<Claim> found = new LinkedHashSet<>();

@@ -1,21 +1,21 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.history.Operation;
 import dev.anachron.trace.Reason;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.ArrayList;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.base.Interval;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.history.Operation;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.Set;
 import java.util.SortedSet;
-import dev.anachron.trace.Span;
-import java.util.stream.Stream;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Divides an outage at the moments at which its faults, its leaders or the reasons of its nodes changed. */
 record Stretches(StoryBuilder story, NodeId client, Interval outage) {
@@ -36,7 +36,10 @@ record Stretches(StoryBuilder story, NodeId client, Interval outage) {
                 addEnds(stop, cuts);
             }
         }
-        if (story.timeline().leaderships().stream().filter(led -> isWithin(led.fromNanos())).count() <= LEADERS_AT_MOST) {
+        if (story.timeline().leaderships().stream()
+                        .filter(led -> isWithin(led.fromNanos()))
+                        .count()
+                <= LEADERS_AT_MOST) {
             story.timeline().timesWithLeader().forEach(led -> addEnds(led, cuts));
         }
         addChangesOfReason(cuts);
@@ -65,15 +68,22 @@ record Stretches(StoryBuilder story, NodeId client, Interval outage) {
     /** Another operation may wait for something else although nothing has changed, so only the first one counts. */
     private void addChangesOfReason(SortedSet<Long> cuts) {
         long returnedNanos = story.part.history().operations().stream()
-                .filter(one -> one.client().equals(client) && one.returnedNanos() > outage.fromNanos())
-                .mapToLong(Operation::returnedNanos).min().orElse(outage.toNanos());
-        List<Reason> waits = Reasons.between(story.trace(), outage.fromNanos(), outage.toNanos()).stream()
-                .filter(reason -> reason.kind() == Reason.Kind.WAITS).toList();
+                .filter(one ->
+                        one.client().equals(client) && one.returnedNanos() > outage.fromNanos())
+                .mapToLong(Operation::returnedNanos)
+                .min()
+                .orElse(outage.toNanos());
+        List<Reason> waits =
+                Reasons.between(story.trace(), outage.fromNanos(), outage.toNanos()).stream()
+                        .filter(reason -> reason.kind() == Reason.Kind.WAITS)
+                        .toList();
         Stream.concat(
                         changes(waits.stream().filter(one -> one.party().equals(one.node()))),
-                        changes(waits.stream().filter(one -> one.party().equals(client))).filter(nanos -> nanos < returnedNanos))
+                        changes(waits.stream().filter(one -> one.party().equals(client)))
+                                .filter(nanos -> nanos < returnedNanos))
                 .forEach(nanos -> {
-                    if (Stream.concat(cuts.stream(), Stream.of(outage.fromNanos())).noneMatch(cut -> cut <= nanos && nanos - cut < outage.nanos() / 5)) {
+                    if (Stream.concat(cuts.stream(), Stream.of(outage.fromNanos()))
+                            .noneMatch(cut -> cut <= nanos && nanos - cut < outage.nanos() / 5)) {
                         cuts.add(nanos);
                     }
                 });
@@ -82,7 +92,10 @@ record Stretches(StoryBuilder story, NodeId client, Interval outage) {
     /** The moments at which a new reason was given, and after which no earlier one was. */
     private static Stream<Long> changes(Stream<Reason> reasons) {
         Map<String, Interval> given = new LinkedHashMap<>();
-        reasons.forEach(one -> given.merge(one.why(), new Interval(one.atNanos(), one.atNanos()), (first, last) -> new Interval(first.fromNanos(), last.toNanos())));
+        reasons.forEach(one -> given.merge(
+                one.why(),
+                new Interval(one.atNanos(), one.atNanos()),
+                (first, last) -> new Interval(first.fromNanos(), last.toNanos())));
         List<Long> changes = new ArrayList<>();
         long lastNanos = -1;
         for (Interval one : given.values()) {

@@ -1,7 +1,5 @@
 package dev.anachron.explain;
 
-import java.util.stream.Stream;
-
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +10,4 @@ interface Summary {
 
     /** What follows "because": {@code n1 was cut off, and still answered as leader after n2 was elected}. */
     Optional<String> cause(List<Claim> story);
-
-
 }

@@ -1,34 +1,33 @@
 package dev.anachron.explain;
 
-import java.util.ArrayList;
 import dev.anachron.base.BinarySearch;
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.history.Outcome;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.RoleKind;
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.ClusterTimeline;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.Comparator;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Completed;
 import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.spi.Fact;
-import dev.anachron.base.Interval;
+import dev.anachron.trace.TraceEvent.Input;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Saved;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.anachron.history.Outcome;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.spi.RoleKind;
-import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.base.SimTime;
-import dev.anachron.trace.TraceEvent;
 import java.util.TreeMap;
-
-import dev.anachron.trace.TraceEvent.Completed;
-import dev.anachron.trace.TraceEvent.Input;
-import dev.anachron.trace.TraceEvent.Saved;
-import dev.anachron.trace.TraceEvent.TimerFired;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the timers that made a node leave its role or a client give up, and the answers that came too late for them. */
 final class Timeouts {
@@ -55,7 +54,8 @@ final class Timeouts {
         boolean changedRole;
 
         /** The send behind a delivery. */
-        @Nullable Sent sent;
+        @Nullable
+        Sent sent;
 
         Handler(Input input) {
             this.input = input;
@@ -92,7 +92,8 @@ final class Timeouts {
                 timeAnswer(message, handler.sent);
             }
             return;
-        } else if (event instanceof ProcessChanged changed && changed.change() == ProcessChanged.Change.RESTARTED) {
+        } else if (event instanceof ProcessChanged changed
+                && changed.change() == ProcessChanged.Change.RESTARTED) {
             startedNanos.put(changed.node(), changed.atNanos());
         } else if (event instanceof Sent sent) {
             underWay.put(sent.id(), sent);
@@ -118,30 +119,45 @@ final class Timeouts {
         } else if (role.kind() == RoleKind.PROPOSER && !hasLeaders) {
             return before.stands() && role.epoch() > before.epoch();
         }
-        return role.stands() || (!before.stands() && role.epoch() > before.epoch()) || (before.leads() && !role.leads());
+        return role.stands()
+                || (!before.stands() && role.epoch() > before.epoch())
+                || (before.leads() && !role.leads());
     }
 
     /** When a timer was set; {@link SimTime#NEVER} if that is forgotten. */
     long setNanos(TimerFired fired) {
         Handler setter = handlers.get(fired.cause());
-        return setter != null ? setter.doneNanos : fired.cause() == TraceEvent.NO_INPUT ? startedNanos.getOrDefault(fired.node(), 0L) : SimTime.NEVER;
+        return setter != null
+                ? setter.doneNanos
+                : fired.cause() == TraceEvent.NO_INPUT
+                        ? startedNanos.getOrDefault(fired.node(), 0L)
+                        : SimTime.NEVER;
     }
 
     /** The timer whose handler made this event. */
     Optional<TimerFired> behind(TraceEvent event) {
         Handler handler = handlers.get(event.cause());
-        return handler != null && handler.input instanceof TimerFired fired ? Optional.of(fired) : Optional.empty();
+        return handler != null && handler.input instanceof TimerFired fired
+                ? Optional.of(fired)
+                : Optional.empty();
     }
 
     /** Whether a timer had set itself again, so that its length is a period and no limit. */
- boolean ticks(TimerFired fired) {
- Handler setter = handlers.get(fired.cause());
- return setter != null && !setter.changedRole && setter.input instanceof TimerFired earlier && name(earlier).equals(name(fired));
- }
+    boolean ticks(TimerFired fired) {
+        Handler setter = handlers.get(fired.cause());
+        return setter != null
+                && !setter.changedRole
+                && setter.input instanceof TimerFired earlier
+                && name(earlier).equals(name(fired));
+    }
 
- private void add(TimerFired fired) {
- if (!ticks(fired) && setNanos(fired) < fired.dueNanos() && fired.atNanos() >= time.fromNanos() && fired.atNanos() <= time.toNanos()) {
-            byParty.computeIfAbsent(fired.node(), unused -> new ArrayList<>()).add(new Timeout(fired, setNanos(fired)));
+    private void add(TimerFired fired) {
+        if (!ticks(fired)
+                && setNanos(fired) < fired.dueNanos()
+                && fired.atNanos() >= time.fromNanos()
+                && fired.atNanos() <= time.toNanos()) {
+            byParty.computeIfAbsent(fired.node(), unused -> new ArrayList<>())
+                    .add(new Timeout(fired, setNanos(fired)));
         }
     }
 
@@ -156,7 +172,9 @@ final class Timeouts {
         if (next < own.size()) {
             Timeout timeout = own.get(next);
             long tookNanos = answer.arrivedNanos() - question.atNanos();
-            if (timeout.answerNanos == 0 && question.atNanos() >= timeout.setNanos && tookNanos > timeout.nanos()) {
+            if (timeout.answerNanos == 0
+                    && question.atNanos() >= timeout.setNanos
+                    && tookNanos > timeout.nanos()) {
                 timeout.answerNanos = tookNanos;
             }
         }
@@ -166,17 +184,24 @@ final class Timeouts {
     Optional<OutageClaim.TimedOut> claim(Interval part, Collection<NodeId> parties) {
         return parties.stream()
                 .flatMap(party -> byParty.getOrDefault(party, List.of()).stream())
-                .filter(one -> one.fired.atNanos() > part.fromNanos() && one.fired.atNanos() <= part.toNanos())
+                .filter(one -> one.fired.atNanos() > part.fromNanos()
+                        && one.fired.atNanos() <= part.toNanos())
                 .sorted(Comparator.comparingLong(one -> one.fired.atNanos()))
-                .collect(Collectors.groupingBy(one -> name(one.fired), LinkedHashMap::new, Collectors.toList()))
-                .values().stream()
+                .collect(Collectors.groupingBy(
+                        one -> name(one.fired), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
                 .max(Comparator.comparingInt(List::size))
                 .map(Timeouts::claim);
     }
 
     private static OutageClaim.TimedOut claim(List<Timeout> all) {
         List<Long> lengths = all.stream().map(Timeout::nanos).sorted().toList();
-        List<Long> answers = all.stream().map(one -> one.answerNanos).filter(nanos -> nanos > 0).sorted().toList();
+        List<Long> answers = all.stream()
+                .map(one -> one.answerNanos)
+                .filter(nanos -> nanos > 0)
+                .sorted()
+                .toList();
         return new OutageClaim.TimedOut(
                 all.get(0).fired.atNanos(),
                 all.get(all.size() - 1).fired.atNanos(),

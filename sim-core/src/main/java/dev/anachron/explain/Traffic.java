@@ -1,22 +1,21 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.CausalGraph;
-import java.util.Collection;
 import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import dev.anachron.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Set;
-import dev.anachron.base.SimTime;
 import java.util.SortedSet;
-import dev.anachron.trace.TraceEvent;
 import java.util.TreeMap;
 import java.util.TreeSet;
-
-import dev.anachron.trace.TraceEvent.TimerFired;
+import org.jspecify.annotations.Nullable;
 
 /** The messages of a stretch of time, link by link: which arrived, and where the others ended. */
 final class Traffic {
@@ -43,7 +42,8 @@ final class Traffic {
     /** A message that takes an eighth of this time is late. */
     Traffic(StoryBuilder story, Interval time) {
         this.time = time;
-        this.messages = new MessageEnds(story, time.toNanos(), Math.max(SimTime.MILLI, time.nanos() / 8));
+        this.messages =
+                new MessageEnds(story, time.toNanos(), Math.max(SimTime.MILLI, time.nanos() / 8));
     }
 
     /** Takes the next event of the trace; returns the send of a message that its receiver handles in this time. */

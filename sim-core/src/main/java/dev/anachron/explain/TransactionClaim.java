@@ -1,139 +1,176 @@
 package dev.anachron.explain;
 
-import dev.anachron.trace.JournalEntry;
-import java.util.List;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
 import dev.anachron.history.Operation;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.spi.internal.TransactionStep;
-
+import dev.anachron.trace.JournalEntry;
 import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A claim about the statements, locks and commits of transactions. */
 public sealed interface TransactionClaim extends Claim {
-/** A transaction with its number in all verdicts and stories of the run. */
-record Named(int number, Operation operation) {
-/** {@code T1}. */
-public String name() { return "T" + number; }
-}
+    /** A transaction with its number in all verdicts and stories of the run. */
+    record Named(int number, Operation operation) {
+        /** {@code T1}. */
+        public String name() {
+            return "T" + number;
+        }
+    }
 
-/** A claim that something happened to one transaction. Conclusions follow these, and have the time of the last step. */
-interface OfTransaction extends OfOperation {
-Named who();
+    /** A claim that something happened to one transaction. Conclusions follow these, and have the time of the last step. */
+    interface OfTransaction extends OfOperation {
+        Named who();
 
-@Override
-default Operation operation() { return who().operation(); }
-}
+        @Override
+        default Operation operation() {
+            return who().operation();
+        }
+    }
 
-/**
- * A node took a step for a transaction.
- *
- * @param others the transactions that the step names: blockers, or the other side of a conflict
- */
-record Took(Named who, JournalEntry entry, List<Named> others) implements TransactionClaim, OfTransaction {
-@Override
-public long atNanos() { return entry.atNanos(); }
+    /**
+     * A node took a step for a transaction.
+     *
+     * @param others the transactions that the step names: blockers, or the other side of a conflict
+     */
+    record Took(Named who, JournalEntry entry, List<Named> others)
+            implements TransactionClaim, OfTransaction {
+        @Override
+        public long atNanos() {
+            return entry.atNanos();
+        }
 
-public TransactionStep step() { return entry.step(); }
-}
+        public TransactionStep step() {
+            return entry.step();
+        }
+    }
 
-/** A node without a journal noted a step in its own words. */
-record Reported(Named who, Noted noted) implements TransactionClaim, OfTransaction {
-@Override
-public long atNanos() { return noted.atNanos(); }
-}
+    /** A node without a journal noted a step in its own words. */
+    record Reported(Named who, Noted noted) implements TransactionClaim, OfTransaction {
+        @Override
+        public long atNanos() {
+            return noted.atNanos();
+        }
+    }
 
-/** The attempt began that committed, after this many aborts. */
-record Retried(long atNanos, Named who, long aborts) implements TransactionClaim, OfTransaction {}
+    /** The attempt began that committed, after this many aborts. */
+    record Retried(long atNanos, Named who, long aborts)
+            implements TransactionClaim, OfTransaction {}
 
-/** Its client stopped trying, after this many aborts. */
-record GaveUp(long atNanos, Named who, long aborts) implements TransactionClaim, OfTransaction {}
+    /** Its client stopped trying, after this many aborts. */
+    record GaveUp(long atNanos, Named who, long aborts)
+            implements TransactionClaim, OfTransaction {}
 
-/** The message with a vote or a decision was lost. */
-record Undelivered(Took step, Dropped message) implements TransactionClaim {
-@Override
-public long atNanos() { return message.atNanos(); }
-}
+    /** The message with a vote or a decision was lost. */
+    record Undelivered(Took step, Dropped message) implements TransactionClaim {
+        @Override
+        public long atNanos() {
+            return message.atNanos();
+        }
+    }
 
-/** Why one transaction has to come before another in a serial order. */
-record Dependency(Kind kind, Took from, Took to) {
-/** Adya's three dependencies, and real time. */
-public enum Kind {
-/** From a write to a read that saw it. */
-SEEN,
-/** From a write to a later version of its object. */
-OVERWRITTEN,
-/** From a read to a write that it did not see. */
-MISSED,
-/** From a commit to the first step of a transaction that was sent after its answer. */
-EARLIER }
-}
+    /** Why one transaction has to come before another in a serial order. */
+    record Dependency(Kind kind, Took from, Took to) {
+        /** Adya's three dependencies, and real time. */
+        public enum Kind {
+            /** From a write to a read that saw it. */
+            SEEN,
+            /** From a write to a later version of its object. */
+            OVERWRITTEN,
+            /** From a read to a write that it did not see. */
+            MISSED,
+            /** From a commit to the first step of a transaction that was sent after its answer. */
+            EARLIER
+        }
+    }
 
-/** The dependencies form a cycle. */
-record NoSerialOrder(long atNanos, List<Dependency> cycle) implements TransactionClaim {}
+    /** The dependencies form a cycle. */
+    record NoSerialOrder(long atNanos, List<Dependency> cycle) implements TransactionClaim {}
 
-/**
- * A read missed a write, because of its snapshot or because it kept no lock while its transaction ran.
- *
- * @param commit that of the writer
- * @param snapshot null for a read without one
- */
-record Missed(long atNanos, Took read, Took write, Took commit, @Nullable Took snapshot) implements TransactionClaim {}
+    /**
+     * A read missed a write, because of its snapshot or because it kept no lock while its transaction ran.
+     *
+     * @param commit that of the writer
+     * @param snapshot null for a read without one
+     */
+    record Missed(
+            long atNanos,
+            Took read,
+            Took write,
+            Took commit,
+            @Nullable Took snapshot) implements TransactionClaim {}
 
-/**
- * A snapshot got an earlier timestamp than a commit before it.
- *
- * @param behindNanos the error of the snapshot's clock; negative if it was ahead
- * @param aheadNanos the error of the commit's clock; negative if it was behind
- * @param waited whether the commit had waited out the uncertainty of its clock
- */
-record SkewedSnapshot(long atNanos, Took snapshot, Took commit, long behindNanos, long aheadNanos, boolean waited) implements TransactionClaim {}
+    /**
+     * A snapshot got an earlier timestamp than a commit before it.
+     *
+     * @param behindNanos the error of the snapshot's clock; negative if it was ahead
+     * @param aheadNanos the error of the commit's clock; negative if it was behind
+     * @param waited whether the commit had waited out the uncertainty of its clock
+     */
+    record SkewedSnapshot(
+            long atNanos,
+            Took snapshot,
+            Took commit,
+            long behindNanos,
+            long aheadNanos,
+            boolean waited)
+            implements TransactionClaim {}
 
-/** Two nodes took their parts of one snapshot, one after the other. */
-record SplitSnapshot(long atNanos, Took first, Took second) implements TransactionClaim {}
+    /** Two nodes took their parts of one snapshot, one after the other. */
+    record SplitSnapshot(long atNanos, Took first, Took second) implements TransactionClaim {}
 
-/** A transaction that had missed a committed write passed a validation that does not look for all of those. */
-record Unchecked(long atNanos, Took commit) implements TransactionClaim {}
+    /** A transaction that had missed a committed write passed a validation that does not look for all of those. */
+    record Unchecked(long atNanos, Took commit) implements TransactionClaim {}
 
-/**
- * A read saw a write that was never committed.
- *
- * @param replaced whether the writer committed a later write of the object; otherwise that attempt did not commit
- */
-record DirtyRead(long atNanos, Took read, Took write, boolean replaced) implements TransactionClaim {}
+    /**
+     * A read saw a write that was never committed.
+     *
+     * @param replaced whether the writer committed a later write of the object; otherwise that attempt did not commit
+     */
+    record DirtyRead(long atNanos, Took read, Took write, boolean replaced)
+            implements TransactionClaim {}
 
-/**
- * A committed write is not in the final state.
- *
- * @param step what its node forgot: a vote, the decision, or that it had applied the write
- * @param unflushed whether the node had logged that step, and then lost power with a sound disk
- * @param partly whether another write of the transaction remains
- */
-record Forgotten(long atNanos, Took write, Took step, boolean unflushed, boolean partly) implements TransactionClaim {}
+    /**
+     * A committed write is not in the final state.
+     *
+     * @param step what its node forgot: a vote, the decision, or that it had applied the write
+     * @param unflushed whether the node had logged that step, and then lost power with a sound disk
+     * @param partly whether another write of the transaction remains
+     */
+    record Forgotten(long atNanos, Took write, Took step, boolean unflushed, boolean partly)
+            implements TransactionClaim {}
 
-/** Two attempts at one transaction committed. */
-record CommittedTwice(long atNanos, Took first, Took second) implements TransactionClaim {}
+    /** Two attempts at one transaction committed. */
+    record CommittedTwice(long atNanos, Took first, Took second) implements TransactionClaim {}
 
-/**
- * Each transaction waited for the next, and the last one for the first.
- *
- * @param end the choice of a victim, or the first abort
- */
-record Deadlock(long atNanos, List<Took> waits, Took end) implements TransactionClaim {}
+    /**
+     * Each transaction waited for the next, and the last one for the first.
+     *
+     * @param end the choice of a victim, or the first abort
+     */
+    record Deadlock(long atNanos, List<Took> waits, Took end) implements TransactionClaim {}
 
-/**
- * A client waited for the locks of one transaction, from the first wait on.
- *
- * @param attempts how many of its attempts waited
- * @param holder the step at which the holder stood halfway through that time
- * @param stop of the holder's coordinator then; null if it ran, or does not matter
- */
-record Blocked(long atNanos, Took first, long untilNanos, long attempts, Took holder, @Nullable ProcessChanged stop) implements TransactionClaim {}
+    /**
+     * A client waited for the locks of one transaction, from the first wait on.
+     *
+     * @param attempts how many of its attempts waited
+     * @param holder the step at which the holder stood halfway through that time
+     * @param stop of the holder's coordinator then; null if it ran, or does not matter
+     */
+    record Blocked(
+            long atNanos,
+            Took first,
+            long untilNanos,
+            long attempts,
+            Took holder,
+            @Nullable ProcessChanged stop)
+            implements TransactionClaim {}
 
-/** A client waited this long for a transaction whose own {@code wait} is at least half as long. */
-record OwnWait(long atNanos, Took sleep, long waitedNanos) implements TransactionClaim {}
+    /** A client waited this long for a transaction whose own {@code wait} is at least half as long. */
+    record OwnWait(long atNanos, Took sleep, long waitedNanos) implements TransactionClaim {}
 
-/** Beside the story: the aborts of the run, and how many had the same ground as this one. */
-record AbortCount(long atNanos, Took example, long alike, long total) implements TransactionClaim {}
+    /** Beside the story: the aborts of the run, and how many had the same ground as this one. */
+    record AbortCount(long atNanos, Took example, long alike, long total)
+            implements TransactionClaim {}
 }

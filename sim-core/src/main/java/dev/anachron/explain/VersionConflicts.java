@@ -1,24 +1,30 @@
 package dev.anachron.explain;
 
 import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.order.WriteOrder;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.TraceEvent.Noted;
+
 import java.util.Comparator;
 import java.util.List;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.history.Operation;
 import java.util.Optional;
 import java.util.function.Predicate;
-import dev.anachron.trace.ReplicaState;
-import dev.anachron.check.order.WriteOrder;
 
 /** Tells which write won against a change, and how both got their numbers. */
 record VersionConflicts(StoryBuilder story, Change change) {
 
     /** Tells the numbers of a version and of the one that replaced it. */
     void tellStamps(Copy.Replaced replaced) {
-        Optional<Stamp> held = Stamps.of(replaced.held().version(), replaced.atNanos(), story.trace());
+        Optional<Stamp> held =
+                Stamps.of(replaced.held().version(), replaced.atNanos(), story.trace());
         Optional<Stamp> by = Stamps.of(replaced.by().version(), replaced.atNanos(), story.trace());
-        if (held.isPresent() && by.isPresent() && (by.get().isTime() || by.get().version().compareTo(held.get().version()) > 0 || !by.get().node().equals(held.get().node()))) {
+        if (held.isPresent()
+                && by.isPresent()
+                && (by.get().isTime()
+                        || by.get().version().compareTo(held.get().version()) > 0
+                        || !by.get().node().equals(held.get().node()))) {
             tell(held.get(), by.get(), story);
         }
     }
@@ -39,10 +45,14 @@ record VersionConflicts(StoryBuilder story, Change change) {
                 .filter(version -> version.position() >= change.version().position())
                 .max(Comparator.naturalOrder())
                 .flatMap(version -> Stamps.of(version, atNanos, story.trace()));
-        winner.ifPresent(won -> tellWinner(atNanos, Stamps.of(made, story.trace()), won, then.states.values().stream()
-                .filter(state -> state.versions(versions.key()).contains(won.version()))
-                .map(ReplicaState::node)
-                .toList()));
+        winner.ifPresent(won -> tellWinner(
+                atNanos,
+                Stamps.of(made, story.trace()),
+                won,
+                then.states.values().stream()
+                        .filter(state -> state.versions(versions.key()).contains(won.version()))
+                        .map(ReplicaState::node)
+                        .toList()));
         return winner.isPresent();
     }
 
@@ -57,14 +67,17 @@ record VersionConflicts(StoryBuilder story, Change change) {
             return false;
         }
         Optional<Stamp> winner = story.part.history().operations().stream()
-                .filter(one -> one.ok() && overwrites(one) && one.precedes(own)
+                .filter(one -> one.ok()
+                        && overwrites(one)
+                        && one.precedes(own)
                         && one.command().key().equals(own.command().key())
                         && one.version().compareTo(own.version()) > 0
                         && survived.test(one))
                 .max(Comparator.comparing(Operation::version))
                 .map(one -> Stamps.of(one, story.trace()))
                 .filter(stamp -> stamp.isTime() || WriteOrder.of(story.part).leaderless());
-        winner.ifPresent(won -> tellWinner(own.returnedNanos(), Stamps.of(own, story.trace()), won, List.of()));
+        winner.ifPresent(won ->
+                tellWinner(own.returnedNanos(), Stamps.of(own, story.trace()), won, List.of()));
         return winner.isPresent();
     }
 
@@ -79,6 +92,7 @@ record VersionConflicts(StoryBuilder story, Change change) {
 
     private void tellWinner(long atNanos, Stamp loser, Stamp winner, List<NodeId> nodes) {
         tell(loser, winner, story);
-        story.add(new Copy.Outnumbered(atNanos, loser.comparedWith(winner), winner.comparedWith(loser), nodes));
+        story.add(new Copy.Outnumbered(
+                atNanos, loser.comparedWith(winner), winner.comparedWith(loser), nodes));
     }
 }

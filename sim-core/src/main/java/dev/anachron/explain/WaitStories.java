@@ -1,20 +1,17 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.check.measure.Waits;
+import dev.anachron.history.Operation;
+import dev.anachron.trace.Reason;
 import dev.anachron.trace.Span;
 
-import dev.anachron.base.Interval;
-
-import dev.anachron.base.NodeId;
-
-import dev.anachron.trace.Reason;
-
-import dev.anachron.check.Dossier;
-import dev.anachron.check.Verdict.Evidence;
 import java.util.List;
-import dev.anachron.history.Operation;
 import java.util.stream.Stream;
-import dev.anachron.check.Verdict;
-import dev.anachron.check.measure.Waits;
 
 /** Finds the stories of the longest waits of a run. */
 public final class WaitStories {
@@ -32,8 +29,15 @@ public final class WaitStories {
                 .flatMap(wait ->
                         story.ways(wait.fromNanos(), wait.fromNanos() + wait.nanos() / 2).stream())
                 .toList();
-        List<Integer> effective = run.timeline().faults().stream().map(Span::began).filter(all.effective()).map(all.planned()::applyAsInt).toList();
- List<Causes.Way> ways = all.ways().stream().filter(told::contains).filter(way -> effective.containsAll(way.faults())).toList();
+        List<Integer> effective = run.timeline().faults().stream()
+                .map(Span::began)
+                .filter(all.effective())
+                .map(all.planned()::applyAsInt)
+                .toList();
+        List<Causes.Way> ways = all.ways().stream()
+                .filter(told::contains)
+                .filter(way -> effective.containsAll(way.faults()))
+                .toList();
         return ways.isEmpty() || ways.equals(all.ways())
                 ? all
                 : new Causes(ways, false, all.effective(), all.planned());
@@ -45,22 +49,27 @@ public final class WaitStories {
         return part.trace().events().isEmpty()
                 ? List.of()
                 : Waits.longest(subject, part).stream()
-                        .flatMap(wait ->
-                                tell(wait, new StoryBuilder(part, causes)).stream())
+                        .flatMap(wait -> tell(wait, new StoryBuilder(part, causes)).stream())
                         .toList();
     }
 
     private static List<Claim> tell(Waits.Wait wait, StoryBuilder story) {
- NodeId client = wait.client();
- return client == null ? new ElectionStory(story, wait.time()).tell() : new OutageStory(story, client, wait.time()).tell();
- }
+        NodeId client = wait.client();
+        return client == null
+                ? new ElectionStory(story, wait.time()).tell()
+                : new OutageStory(story, client, wait.time()).tell();
+    }
 
- /** Why an operation was answered no sooner, or not at all: the conclusion of its outage, or else what its node waited for. */
+    /** Why an operation was answered no sooner, or not at all: the conclusion of its outage, or else what its node waited for. */
     public static List<Path> ofWait(Operation operation, Dossier run) {
         long untilNanos = Math.min(operation.returnedNanos(), run.trace().endNanos());
         Dossier part = run.part(Verdict.invalid(
                 "", List.of(new Evidence(operation.id(), operation.invokedNanos(), ""))));
-        OutageClaim.Outage outage = new OutageStory(new StoryBuilder(part, Causes.UNKNOWN), operation.client(), new Interval(operation.invokedNanos(), untilNanos)).conclusion();
+        OutageClaim.Outage outage = new OutageStory(
+                        new StoryBuilder(part, Causes.UNKNOWN),
+                        operation.client(),
+                        new Interval(operation.invokedNanos(), untilNanos))
+                .conclusion();
         Stream<Path> awaited = Reasons.between(part.trace(), operation.invokedNanos(), untilNanos)
                 .stream()
                 .filter(reason -> reason.kind() == Reason.Kind.WAITS
@@ -69,7 +78,12 @@ public final class WaitStories {
                 .reduce((one, later) -> later)
                 .stream()
                 .map(reason -> Reasons.claim(reason, ""));
-        List<Path> seen = outage.byLength().stream().limit(1).flatMap(OutageClaim.Stretch::claims).filter(Path.class::isInstance).map(Path.class::cast).toList();
+        List<Path> seen = outage.byLength().stream()
+                .limit(1)
+                .flatMap(OutageClaim.Stretch::claims)
+                .filter(Path.class::isInstance)
+                .map(Path.class::cast)
+                .toList();
         return Stream.concat(
                         seen.stream()
                                 .filter(path -> !operation.ok()
@@ -82,6 +96,8 @@ public final class WaitStories {
 
     /** The nodes that a story is about. One about transactions covers all shards. */
     public static List<NodeId> nodes(Dossier part) {
-        return part.trace().shards().all().stream().flatMap(shard -> shard.nodes().stream()).toList();
+        return part.trace().shards().all().stream()
+                .flatMap(shard -> shard.nodes().stream())
+                .toList();
     }
 }

@@ -1,18 +1,18 @@
 package dev.anachron.explain;
 
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
 import dev.anachron.trace.Reason;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import dev.anachron.base.Interval;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.base.NodeId;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Gives each wait of a node its length: it lasts until the node gives another reason, answers, changes its role or crashes. */
 final class WaitTimes {

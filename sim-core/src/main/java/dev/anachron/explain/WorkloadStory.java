@@ -44,7 +44,8 @@ final class WorkloadStory {
             story.add(new NodeClaim.Unreached(last.returnedNanos(), last, first));
         }
         if (sameId) {
-            story.add(new NodeClaim.SameId(Math.max(first.returnedNanos(), last.returnedNanos()), last, first));
+            story.add(new NodeClaim.SameId(
+                    Math.max(first.returnedNanos(), last.returnedNanos()), last, first));
         }
         return story.end(
                 last.invokedNanos(), // earlier faults are told if they ended one of the messages
@@ -121,9 +122,12 @@ final class WorkloadStory {
 
     private static boolean isUnreached(Operation first, Operation last, StoryBuilder story) {
         return !Objects.equals(first.servedBy(), last.servedBy())
-                && story.trace().of(Delivered.class)
+                && story.trace()
+                        .of(Delivered.class)
                         .takeWhile(one -> one.atNanos() <= last.returnedNanos())
-                        .filter(one -> one.atNanos() >= first.invokedNanos() && one.to().equals(last.servedBy()))
-                        .allMatch(one -> one.message() instanceof Request request && request.client().equals(one.from()));
+                        .filter(one -> one.atNanos() >= first.invokedNanos()
+                                && one.to().equals(last.servedBy()))
+                        .allMatch(one -> one.message() instanceof Request request
+                                && request.client().equals(one.from()));
     }
 }

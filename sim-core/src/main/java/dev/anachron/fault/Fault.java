@@ -47,17 +47,29 @@ public interface Fault {
                     what,
                     parties,
                     heal,
-                    new Telling(what, "A fault began: " + what + ".", "A fault ended: " + what + ".", false));
+                    new Telling(
+                            what,
+                            "A fault began: " + what + ".",
+                            "A fault ended: " + what + ".",
+                            false));
         }
 
         /** This strike with other sentences. */
         public Strike told(String began, String ended) {
-            return new Strike(what, parties, heal, new Telling(telling.label(), began, ended, telling.lies()));
+            return new Strike(
+                    what,
+                    parties,
+                    heal,
+                    new Telling(telling.label(), began, ended, telling.lies()));
         }
 
         /** This strike with a {@link Telling#label}. */
         public Strike labelled(String label) {
-            return new Strike(what, parties, heal, new Telling(label, telling.began(), telling.ended(), telling.lies()));
+            return new Strike(
+                    what,
+                    parties,
+                    heal,
+                    new Telling(label, telling.began(), telling.ended(), telling.lies()));
         }
 
         /**
@@ -71,7 +83,10 @@ public interface Fault {
         /** A strike that falsifies messages or disks. */
         public Strike lying() {
             return new Strike(
-                    what, parties, heal, new Telling(telling.label(), telling.began(), telling.ended(), true));
+                    what,
+                    parties,
+                    heal,
+                    new Telling(telling.label(), telling.began(), telling.ended(), true));
         }
 
         /** A strike that is over at once, like a restart. */

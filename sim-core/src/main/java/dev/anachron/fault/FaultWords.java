@@ -1,14 +1,14 @@
 package dev.anachron.fault;
 
-import dev.anachron.base.Shares;
-
 import dev.anachron.base.Digits;
 import dev.anachron.base.Distribution;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.Latency;
-import java.util.List;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
+
+import java.util.List;
 
 /** Parties, times and shares in the labels of faults. */
 public final class FaultWords {

@@ -88,7 +88,8 @@ final class ConsensusGroup {
                     rule,
                     new BrokenRule(
                             nowNanos,
-                            "At " + SimTime.moment(nowNanos) + " " + what + ".", what,
+                            "At " + SimTime.moment(nowNanos) + " " + what + ".",
+                            what,
                             Stream.of(facts).filter(Objects::nonNull).distinct().toList()));
         }
     }

@@ -130,7 +130,8 @@ public final class FactContradictions {
                 new BrokenRule(
                         noted.atNanos(),
                         noted.node() + " noted " + fact + " at " + SimTime.moment(noted.atNanos())
-                                + ", but by its earlier facts " + earlier + ".", noted.node() + " noted " + fact,
+                                + ", but by its earlier facts " + earlier + ".",
+                        noted.node() + " noted " + fact,
                         List.of(noted)));
     }
 

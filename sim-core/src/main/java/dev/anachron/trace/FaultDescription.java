@@ -26,6 +26,7 @@ public record FaultDescription(
                 FaultType.OTHER,
                 List.of(),
                 (began ? "A fault began: " : "A fault ended: ") + what + ".",
-                false, what);
+                false,
+                what);
     }
 }

@@ -32,7 +32,7 @@ public record Trace(
         Aftermath aftermath,
         List<Reason> reasons,
         List<LogLine> log,
- List<JournalEntry> journal) {
+        List<JournalEntry> journal) {
     /** For a history without a trace. */
     public static final Trace NONE = new Trace(List.of(), "");
 
@@ -40,7 +40,15 @@ public record Trace(
 
     /** A trace without traitors, reasons and logs, and with all nodes up at the end. */
     public Trace(Events events, String hash, Shards shards) {
-        this(events, hash, shards, Visibility.NONE, Aftermath.NONE, List.of(), List.of(), List.of());
+        this(
+                events,
+                hash,
+                shards,
+                Visibility.NONE,
+                Aftermath.NONE,
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     public Trace(List<TraceEvent> events, String hash) {
@@ -89,8 +97,8 @@ public record Trace(
                         .toList(),
                 log.stream()
                         .filter(line -> !shards.isElsewhere(line.node(), shard))
-.toList(),
-journal);
+                        .toList(),
+                journal);
     }
 
     /** One trace per shard; the whole trace if the cluster is not divided. */

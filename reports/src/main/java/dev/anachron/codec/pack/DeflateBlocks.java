@@ -116,8 +116,7 @@ final class DeflateBlocks {
         int length = (symbol & ((1 << REPEATS_SHIFT) - 1)) >>> 16;
         int code = lengthCode(length);
         int more = length - 3;
-        int extra =
-                more >= 8 && length < LONGEST_MATCH ? LOG2[more] - 2 : 0;
+        int extra = more >= 8 && length < LONGEST_MATCH ? LOG2[more] - 2 : 0;
         int lengthBits = literal.length(code) + extra;
         int lengthValue =
                 literal.code(code) | ((more & ((1 << extra) - 1)) << literal.length(code));

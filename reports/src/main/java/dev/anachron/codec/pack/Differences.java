@@ -42,7 +42,7 @@ final class Differences {
      * @param lines the number of lines to keep
      */
     Differences(int[] pixels, int width, int lines, Deflate.Changes changes) {
- this.changes = changes;
+        this.changes = changes;
         this.pixels = pixels;
         this.width = width;
         this.lines = lines;
@@ -71,7 +71,7 @@ final class Differences {
         sum += FILTER_UP;
         sums += sum * (1 + BYTES * width);
         int x = 0;
- int changedFrom = 0;
+        int changedFrom = 0;
         while (x < width) {
             int now = pixels[from + x];
             int then = others[above + x];
@@ -82,8 +82,8 @@ final class Differences {
                     x += Math.max(1, same(pixels, from + x, others, above + x, width - x));
                 } while (x < width && ((pixels[from + x] ^ others[above + x]) & COLOUR) == 0);
                 zeros[first] = x - first;
- tell(line, changedFrom, first);
- changedFrom = x;
+                tell(line, changedFrom, first);
+                changedFrom = x;
             } else {
                 // With its highest bit set, no byte borrows from the next.
                 int low = (now | HIGHEST_BITS) - (then & ~HIGHEST_BITS);

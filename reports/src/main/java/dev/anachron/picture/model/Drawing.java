@@ -33,7 +33,8 @@ public record Drawing(
 
     /** A drawing of the same size with other content. */
     public Drawing with(List<Mark> otherMarks, List<Text> otherTexts) {
-        return new Drawing(classes, width, height, title, description, otherMarks, otherTexts, omitted);
+        return new Drawing(
+                classes, width, height, title, description, otherMarks, otherTexts, omitted);
     }
 
     /** For a page, which has its own heading. */

@@ -1,13 +1,13 @@
 package dev.anachron.picture.render;
 
-import java.util.Arrays;
-
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Mark;
+
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.awt.geom.AffineTransform;
+import java.util.Arrays;
 
 /** Shades the bands of a plot in whole, opaque pixels, since blending so large an area costs more than most charts. */
 final class BandPainter {
@@ -24,7 +24,8 @@ final class BandPainter {
         int[] greys = greys(plot, scale);
         Graphics2D pixels = (Graphics2D) graphics.create();
         pixels.setTransform(new AffineTransform());
-        pixels.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_OFF);
+        pixels.setRenderingHint(
+                RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_OFF);
         int from = 0;
         for (int x = 1; x <= greys.length; x++) {
             int grey = greys[from];

@@ -1,7 +1,6 @@
 package dev.anachron.picture.render;
 
 import dev.anachron.codec.pack.Deflate;
-
 import dev.anachron.picture.model.Drawing;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +45,8 @@ public final class ContactSheet {
             if (png == null) {
                 int[] pixels = Png.pixels(Png.image(drawing.get(), Png.WIDTH));
                 boolean[] changed = new boolean[(HEIGHT + 1) * WIDTH];
-                byte[] packed = Deflate.picture(pixels, Png.WIDTH, (line, fromX, toX) -> mark(line, fromX, toX, changed));
+                byte[] packed = Deflate.picture(
+                        pixels, Png.WIDTH, (line, fromX, toX) -> mark(line, fromX, toX, changed));
                 reduce(pixels, changed, grid(), (row * HEIGHT * columns + column) * WIDTH);
                 png = PngFile.bytes(packed, Png.WIDTH, Png.HEIGHT);
             }

@@ -1,7 +1,5 @@
 package dev.anachron.picture.render;
 
-import java.awt.geom.CubicCurve2D;
-
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Palette;
 import dev.anachron.picture.model.Pen;
@@ -12,6 +10,7 @@ import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.geom.AffineTransform;
+import java.awt.geom.CubicCurve2D;
 import java.awt.geom.Ellipse2D;
 import java.awt.geom.Line2D;
 import java.awt.geom.Path2D;
@@ -85,8 +84,14 @@ final class MarkPainter {
             shapes.add(path(line));
         } else if (mark instanceof Mark.Curve curve) {
             shapes.add(new CubicCurve2D.Double(
-                    curve.from().x(), curve.from().y(), curve.first().x(), curve.first().y(),
-                    curve.second().x(), curve.second().y(), curve.to().x(), curve.to().y()));
+                    curve.from().x(),
+                    curve.from().y(),
+                    curve.first().x(),
+                    curve.first().y(),
+                    curve.second().x(),
+                    curve.second().y(),
+                    curve.to().x(),
+                    curve.to().y()));
         }
         return shapes;
     }

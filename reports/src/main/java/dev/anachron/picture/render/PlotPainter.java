@@ -42,7 +42,6 @@ final class PlotPainter {
     static final Color TEXT = new Color(Palette.rgb(Role.MARK));
     private static final Color GRID = new Color(0, 0, 0, 0xFF - 0xE2);
     private static final Color LINE = new Color(0x77, 0x77, 0x77);
-    
 
     private final Drawing drawing;
     private final Mark.Plot content;
@@ -54,14 +53,14 @@ final class PlotPainter {
     }
 
     static void paint(Drawing drawing, Mark.Plot plot, Graphics2D graphics) {
-        
+
         JFreeChart chart = new PlotPainter(drawing, plot).chart();
         chart.draw(graphics, new Rectangle2D.Double(0, 0, drawing.width(), drawing.height()));
     }
 
     private JFreeChart chart() {
         axes();
-        
+
         int index = 0;
         for (Mark.Simple mark : content.marks()) {
             plot.setDataset(index, dataset(mark));

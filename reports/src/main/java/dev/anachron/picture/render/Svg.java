@@ -1,7 +1,5 @@
 package dev.anachron.picture.render;
 
-import java.util.function.Function;
-
 import dev.anachron.base.Digits;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
@@ -19,6 +17,7 @@ import dev.anachron.picture.model.Text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Writes drawings as SVG. Colours follow the page, and so its dark mode; without a page they are those of PNG. */
 public final class Svg {
@@ -74,7 +73,8 @@ public final class Svg {
         }
         if (drawing.title().isEmpty()) {
             attribute("aria-label", escaped(drawing.description()));
-            if (drawing.texts().stream().anyMatch(text -> text.lettering().style() instanceof Style.Paint)) {
+            if (drawing.texts().stream()
+                    .anyMatch(text -> text.lettering().style() instanceof Style.Paint)) {
                 attribute("fill", "currentColor");
             }
             out.append('>');

@@ -1,21 +1,21 @@
 package dev.anachron.picture.view;
 
-import java.util.ArrayList;
-import java.util.List;
 import dev.anachron.picture.layout.Marks;
-import dev.anachron.picture.view.summary.Paints;
 import dev.anachron.picture.layout.TextWidth;
-
-import dev.anachron.picture.model.Mark;
-import dev.anachron.picture.model.Box;
-import dev.anachron.picture.model.Position;
-import dev.anachron.picture.model.Style;
-import dev.anachron.picture.model.Role;
-import dev.anachron.picture.model.Pen;
-import dev.anachron.picture.model.Text;
 import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Style;
+import dev.anachron.picture.model.Text;
+import dev.anachron.picture.view.summary.Paints;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The first screen of a page as one picture.
@@ -51,7 +51,8 @@ public record Slide(String question, String answer, Drawing picture, String sour
     private Drawing sheet(double ratio) {
         double column = Math.max(LEAST_WIDTH, picture.width());
         List<Text> heading = new ArrayList<>();
-        double y = addLines(heading, TextWidth.lines(question, QUESTION, column, 3), QUESTION, MARGIN / 2);
+        double y = addLines(
+                heading, TextWidth.lines(question, QUESTION, column, 3), QUESTION, MARGIN / 2);
         y = addLines(heading, TextWidth.lines(answer, ANSWER, column, 5), ANSWER, y + 12);
         // A tall picture makes the sheet larger, and so all its parts smaller.
         double width = Math.max(column + 2 * MARGIN, (y + picture.height() + 2 * MARGIN) * ratio);
@@ -61,18 +62,32 @@ public record Slide(String question, String answer, Drawing picture, String sour
 
         Drawing painted = Paints.of(picture);
         List<Mark> marks = new ArrayList<>();
-        marks.add(new Mark.Boxes(new Style.Paint(Role.PAPER, Pen.FULL), List.of(new Box(0, 0, width, height))));
+        marks.add(new Mark.Boxes(
+                new Style.Paint(Role.PAPER, Pen.FULL), List.of(new Box(0, 0, width, height))));
         Marks.simple(painted.marks()).forEach(mark -> marks.add(Marks.moved(mark, left, top)));
         List<Text> texts = new ArrayList<>();
         heading.forEach(text -> texts.add(text.moved(left, 0)));
         painted.texts().forEach(text -> texts.add(text.moved(left, top)));
-        texts.add(new Text(TextWidth.cut(source, SOURCE, column), new Position(left, height - MARGIN / 2), Anchor.START, SOURCE));
+        texts.add(new Text(
+                TextWidth.cut(source, SOURCE, column),
+                new Position(left, height - MARGIN / 2),
+                Anchor.START,
+                SOURCE));
         String description = (answer + " " + picture.description()).strip();
-        return new Drawing(new Style.Classes("slide"), width, height, question, description, marks, texts, picture.omitted());
+        return new Drawing(
+                new Style.Classes("slide"),
+                width,
+                height,
+                question,
+                description,
+                marks,
+                texts,
+                picture.omitted());
     }
 
     /** Returns the base line of the last one. */
-    private static double addLines(List<Text> texts, List<String> lines, Lettering look, double top) {
+    private static double addLines(
+            List<Text> texts, List<String> lines, Lettering look, double top) {
         double y = top;
         for (String line : lines) {
             y += look.size() * LINE;

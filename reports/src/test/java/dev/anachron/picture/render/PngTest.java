@@ -1,13 +1,10 @@
 package dev.anachron.picture.render;
 
-
-import dev.anachron.picture.figure.Axis;
-import java.util.stream.IntStream;
-import dev.anachron.picture.figure.Scale;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.chart.SampleRuns;
 import dev.anachron.picture.view.chart.staleness.SampleStaleness;
@@ -21,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TimeZone;
+import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,11 +127,17 @@ class PngTest {
     @Test
     void overlappingBandsAreDarker() {
         Axis axis = new Axis.Numbers("", "", Scale.LINEAR, 0, 4);
-        Figure figure = new Figure(new Figure.Heading("Bands", "", "", ""), axis, axis, List.of(),
-                List.of(new Figure.Band(1, 3, ""), new Figure.Band(2, 3, "")), List.of());
+        Figure figure = new Figure(
+                new Figure.Heading("Bands", "", "", ""),
+                axis,
+                axis,
+                List.of(),
+                List.of(new Figure.Band(1, 3, ""), new Figure.Band(2, 3, "")),
+                List.of());
 
         BufferedImage image = Png.image(figure.drawing(), 960);
 
-        assertThat(IntStream.of(170, 390, 610, 830).map(x -> image.getRGB(x, 470) & 0xFF)).containsExactly(255, 238, 222, 255);
+        assertThat(IntStream.of(170, 390, 610, 830).map(x -> image.getRGB(x, 470) & 0xFF))
+                .containsExactly(255, 238, 222, 255);
     }
 }

@@ -179,7 +179,8 @@ public final class CheckCommand extends Subcommand {
         }
     }
 
-    private JudgedFile judged(Rereadable content, HistoryFile.As as, Terminal terminal) throws IllFormedHistoryException {
+    private JudgedFile judged(Rereadable content, HistoryFile.As as, Terminal terminal)
+            throws IllFormedHistoryException {
         ReadHistory read = FileWords.appliedTo(HistoryFile.read(content, as));
         levels.forEach(this::ofSingleOperations);
         notes.addAll(read.notes());

@@ -1,15 +1,16 @@
 package dev.anachron.cli.check;
 
 import dev.anachron.base.Command;
-import java.util.HashSet;
-import dev.anachron.history.History;
-import java.util.List;
-import dev.anachron.history.Operation;
+import dev.anachron.base.Value;
 import dev.anachron.check.Operations;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.anachron.base.Value;
 
 /** Finds the changes that an answer shows although they failed. Checkers leave them out, so their proofs lack them. */
 final class FailedChanges {
@@ -36,7 +37,9 @@ final class FailedChanges {
         Set<Value> unexplained = new HashSet<>(Value.items(found));
         unexplained.add(found);
         unexplained.remove(Value.NIL);
-        changes.stream().filter(one -> !failed(one)).forEach(one -> unexplained.remove(made(one.command())));
+        changes.stream()
+                .filter(one -> !failed(one))
+                .forEach(one -> unexplained.remove(made(one.command())));
         return changes.stream()
                 .filter(one -> unexplained.contains(made(one.command())))
                 .limit(1)
@@ -58,9 +61,11 @@ final class FailedChanges {
             return List.of();
         }
         List<Long> surplus = List.of(sum - least, sum - most);
-        List<Operation> failed = additions.stream().filter(FailedChanges::failed).toList();
+        List<Operation> failed =
+                additions.stream().filter(FailedChanges::failed).toList();
         return Stream.concat(failed.stream().map(List::of), Stream.of(failed))
-                .filter(some -> surplus.contains(some.stream().mapToLong(Operations::delta).sum()))
+                .filter(some -> surplus.contains(
+                        some.stream().mapToLong(Operations::delta).sum()))
                 .findFirst()
                 .orElse(List.of());
     }

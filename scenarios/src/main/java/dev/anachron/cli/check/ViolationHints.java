@@ -1,26 +1,22 @@
 package dev.anachron.cli.check;
 
-import dev.anachron.check.Verdict.Evidence;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.Map;
-import dev.anachron.check.TimedEvidence;
-
-import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.histories.ObjectType;
 import dev.anachron.histories.ReadHistory;
 import dev.anachron.history.Operation;
-import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.Shell;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Adds a hint to a violation if the history was probably interpreted in a wrong way. */
@@ -58,13 +54,18 @@ final class ViolationHints {
                 : new Finding(
                         finding.checker(),
                         finding.promise(),
-                        Verdict.invalid(verdict.reason() + hint, Stream.concat(cited, verdict.evidence().stream()).toList()));
+                        Verdict.invalid(
+                                verdict.reason() + hint,
+                                Stream.concat(cited, verdict.evidence().stream())
+                                        .toList()));
     }
 
     private String failure(List<Operation> failed) {
         Operation first = failed.get(0);
         return " (The answer fits "
-                + (failed.size() == 1 ? first.client() + "'s " + read.history().words().command(first) : failed.size() + " additions")
+                + (failed.size() == 1
+                        ? first.client() + "'s " + read.history().words().command(first)
+                        : failed.size() + " additions")
                 + ", which failed. If an operation may have taken effect, as after a time-out, record it as :info, not :fail.)";
     }
 
@@ -78,13 +79,15 @@ final class ViolationHints {
                 .findFirst()
                 .filter(seen -> helps(edn(seen.value()), checker))
                 .map(seen -> " (If " + seen.command().key() + " held " + edn(seen.value())
-                        + " before this history began, say --initial " + Shell.quoted(edn(seen.value())) + ".)")
+                        + " before this history began, say --initial "
+                        + Shell.quoted(edn(seen.value())) + ".)")
                 .orElse("");
     }
 
     private boolean helps(String initial, String checker) {
         List<Finding> then = byInitial.computeIfAbsent(initial, judgeWithInitial);
-        return then.stream().anyMatch(one -> one.checker().equals(checker) && one.status() != Status.INVALID);
+        return then.stream()
+                .anyMatch(one -> one.checker().equals(checker) && one.status() != Status.INVALID);
     }
 
     private List<Operation> shown(Verdict verdict) {
@@ -93,10 +96,6 @@ final class ViolationHints {
                 .map(piece -> read.history().operation(piece.operation()))
                 .toList();
     }
-
-
-
-
 
     private Stream<Operation> changes(Operation seen) {
         return read.history().operations().stream()
@@ -116,7 +115,8 @@ final class ViolationHints {
         values.add(seen.value());
         return changes(seen)
                 .noneMatch(other -> (other.ok() && other.precedes(seen))
-                        || (values.contains(FailedChanges.made(other.command())) && !seen.precedes(other)));
+                        || (values.contains(FailedChanges.made(other.command()))
+                                && !seen.precedes(other)));
     }
 
     private static String edn(Value value) {

@@ -1,12 +1,12 @@
 package dev.anachron.cli.run;
 
-import dev.anachron.load.InvalidScenarioException;
-import java.util.Optional;
-import dev.anachron.result.Rendering;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.library.UnknownScenarioException;
+import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.result.Rendering;
 import dev.anachron.result.WarmUp;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The work for a page that needs no run, done by another thread during the simulation. */

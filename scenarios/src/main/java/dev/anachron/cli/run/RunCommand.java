@@ -189,9 +189,10 @@ public final class RunCommand extends Subcommand {
                 + (odds ? " --odds" : "");
     }
 
-    private int write(Report report, Loaded loaded, String request, Headline headline) throws CannotWriteException {
+    private int write(Report report, Loaded loaded, String request, Headline headline)
+            throws CannotWriteException {
         Path folder = folder(loaded);
-        
+
         // The results come first: drawing the pictures takes longer than finding them.
         Optional<ShortTranscript> summary = json ? Optional.empty() : tell(report);
         headline.works("writing the result");

@@ -1,10 +1,9 @@
 package dev.anachron.cli.run;
 
-import dev.anachron.page.Distinction;
-
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
+import dev.anachron.page.Distinction;
 import dev.anachron.page.Findings;
 import dev.anachron.page.Reply;
 import dev.anachron.page.ReportSummary;

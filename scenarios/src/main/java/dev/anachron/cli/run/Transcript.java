@@ -301,9 +301,7 @@ public final class Transcript {
 
     /** Prints one violation with its story and the author's notes. */
     void story(Judged judged, Story story) {
-        layout.line(
-                "  ",
-                story.heading());
+        layout.line("  ", story.heading());
         steps(Steps.among(told(story.steps()), judged));
     }
 

@@ -96,7 +96,7 @@ public final class DerivedKnobs {
                     root = Changes.apply(
                             root, TREES.entry(path, setting.fallback()), new Problems());
                 }
-                
+
                 knobs.add(TREES.map("path", path, "label", label, "choices", setting.choices()));
             }
         }

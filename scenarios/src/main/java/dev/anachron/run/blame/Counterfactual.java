@@ -1,9 +1,5 @@
 package dev.anachron.run.blame;
 
-import dev.anachron.trace.Span;
-
-import dev.anachron.explain.OutageClaim;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
@@ -14,8 +10,8 @@ import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.engine.Simulation.Turn;
 import dev.anachron.explain.Causes;
-import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.Explanation;
+import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
@@ -29,6 +25,7 @@ import dev.anachron.run.bounded.RunLimits;
 import dev.anachron.run.bounded.Symptom;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
+import dev.anachron.trace.Span;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.BitSet;
@@ -120,18 +117,32 @@ public record Counterfactual(
      */
     private Counterfactual ofTheSameOutage(Judged judged) {
         String subject = symptom.promise();
-        Waits.Wait told = limit == null || !Waits.isAbout(subject) || Waits.isLatency(subject) ? null : Waits.longest(subject, Waits.worstPart(subject, judged.dossier())).orElse(null);
+        Waits.Wait told = limit == null || !Waits.isAbout(subject) || Waits.isLatency(subject)
+                ? null
+                : Waits.longest(subject, Waits.worstPart(subject, judged.dossier()))
+                        .orElse(null);
         if (told == null || told.client() == null) {
             return this;
         }
         long lateNanos = told.toNanos() - told.nanos() / 4;
         long struckNanos = judged.dossier().timeline().faults().stream()
-                .filter(strike -> strike.fromNanos() < lateNanos && judged.run().hadEffect(strike.began()))
-                .mapToLong(Span::fromNanos).reduce(told.fromNanos(), Math::max);
-        Predicate<Waits.Wait> same = wait -> 2 * told.time().overlapNanos(wait.fromNanos(), wait.toNanos()) >= told.nanos()
-                && wait.fromNanos() <= told.fromNanos() + told.nanos() / 4
-                && wait.toNanos() >= struckNanos + (told.toNanos() - struckNanos) / 2;
-        return new Counterfactual(symptom, limit, asBad, run -> Waits.waits(subject, Waits.worstPart(subject, run)).stream().anyMatch(same), proof, seed, events);
+                .filter(strike ->
+                        strike.fromNanos() < lateNanos && judged.run().hadEffect(strike.began()))
+                .mapToLong(Span::fromNanos)
+                .reduce(told.fromNanos(), Math::max);
+        Predicate<Waits.Wait> same = wait ->
+                2 * told.time().overlapNanos(wait.fromNanos(), wait.toNanos()) >= told.nanos()
+                        && wait.fromNanos() <= told.fromNanos() + told.nanos() / 4
+                        && wait.toNanos() >= struckNanos + (told.toNanos() - struckNanos) / 2;
+        return new Counterfactual(
+                symptom,
+                limit,
+                asBad,
+                run -> Waits.waits(subject, Waits.worstPart(subject, run)).stream()
+                        .anyMatch(same),
+                proof,
+                seed,
+                events);
     }
 
     private Counterfactual asBadAs(DoublePredicate other) {
@@ -188,8 +199,10 @@ public record Counterfactual(
     /** What the outages of a run mostly consist of, without parties and times. */
     private static Set<Object> kinds(String subject, Dossier run) {
         return Explanation.of(subject, Verdict.invalid("", List.of()), run, Causes.UNKNOWN).stream()
-                .flatMap(claim -> claim instanceof OutageClaim.Outage outage ? outage.byLength().stream().limit(1) : Stream.empty())
- .flatMap(longest -> longest.claims().reduce((one, later) -> later).stream())
+                .flatMap(claim -> claim instanceof OutageClaim.Outage outage
+                        ? outage.byLength().stream().limit(1)
+                        : Stream.empty())
+                .flatMap(longest -> longest.claims().reduce((one, later) -> later).stream())
                 .<Object>map(path ->
                         path instanceof Path.Messages messages ? messages.end() : path.getClass())
                 .collect(Collectors.toSet());

@@ -1,7 +1,5 @@
 package dev.anachron.search.hunt;
 
-import dev.anachron.spi.FailureMode;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shards.Shard;
@@ -15,6 +13,7 @@ import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.PlannedFault;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.FailureMode;
 import dev.anachron.trace.AppliedEntries;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent;

@@ -1,11 +1,10 @@
 package dev.anachron.search.shrink;
 
-import dev.anachron.explain.ConsensusClaim;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.Narrator;
 import dev.anachron.load.Draft;
 import dev.anachron.load.Loaded;
@@ -134,8 +133,9 @@ public final class Shrink {
                 .filter(claim -> !(claim instanceof Conclusion.Cause))
                 .toList();
         boolean open = claims.stream()
-                .noneMatch(claim ->
-                        claim instanceof ConsensusClaim || (claim instanceof Conclusion && !(claim instanceof Conclusion.Unexplained)));
+                .noneMatch(claim -> claim instanceof ConsensusClaim
+                        || (claim instanceof Conclusion
+                                && !(claim instanceof Conclusion.Unexplained)));
         return Stream.concat(
                         new Narrator(judged.dossier())
                                 .sentences(claims).stream().map(Evidence::text),

@@ -1,17 +1,17 @@
 package dev.anachron.teach.course;
 
+import dev.anachron.base.SimTime;
+import dev.anachron.engine.Run;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.history.Operation;
+import dev.anachron.history.Outcome;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.history.Operation;
 import java.util.Optional;
-import dev.anachron.history.Outcome;
-import dev.anachron.base.SimTime;
 import java.util.function.Supplier;
-
-import dev.anachron.engine.Run;
-import dev.anachron.engine.Run.FaultReport;
 
 /**
  * The goal that every exercise has without saying: a cluster that does nothing breaks no promise, so a solution must
@@ -19,7 +19,8 @@ import dev.anachron.engine.Run.FaultReport;
  */
 final class ServiceGoal {
 
-    private static final String MEANING = "A cluster that does not work gives no wrong answer, but that is no solution.";
+    private static final String MEANING =
+            "A cluster that does not work gives no wrong answer, but that is no solution.";
 
     private ServiceGoal() {}
 
@@ -29,7 +30,10 @@ final class ServiceGoal {
      * @param start runs that scenario, which is only needed in case of doubt
      */
     static Optional<Goal> missed(Run solution, Supplier<Run> start) {
-        long calmNanos = solution.faults().stream().mapToLong(FaultReport::atNanos).min().orElse(SimTime.NEVER);
+        long calmNanos = solution.faults().stream()
+                .mapToLong(FaultReport::atNanos)
+                .min()
+                .orElse(SimTime.NEVER);
         List<String> failures = failures(solution, calmNanos);
         if (!failures.isEmpty()) {
             failures.removeAll(failures(start.get(), calmNanos));
@@ -41,19 +45,25 @@ final class ServiceGoal {
         Map<String, Boolean> served = new LinkedHashMap<>();
         for (Operation one : run.history().operations()) {
             if (one.invokedNanos() < calmNanos) {
-                served.merge((one.isRead() ? "read" : "write") + " of " + one.client(), one.ok(), (before, now) -> before || now);
+                served.merge(
+                        (one.isRead() ? "read" : "write") + " of " + one.client(),
+                        one.ok(),
+                        (before, now) -> before || now);
             }
         }
         List<String> failures = new ArrayList<>();
         served.forEach((requests, ok) -> {
             if (!ok) {
-                failures.add("No " + requests + " succeeds" + (calmNanos == SimTime.NEVER ? "" : " before the first fault"));
+                failures.add("No " + requests + " succeeds"
+                        + (calmNanos == SimTime.NEVER ? "" : " before the first fault"));
             }
         });
         if (run.history().count(Outcome.OK) == 0) {
             failures.add("No operation succeeds");
         }
-        run.faults().forEach(fault -> fault.nobody().forEach(role -> failures.add("A fault finds no " + role + " to strike")));
+        run.faults()
+                .forEach(fault -> fault.nobody()
+                        .forEach(role -> failures.add("A fault finds no " + role + " to strike")));
         return failures;
     }
 }

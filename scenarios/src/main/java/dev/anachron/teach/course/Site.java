@@ -1,11 +1,9 @@
 package dev.anachron.teach.course;
 
-import dev.anachron.page.FirstPicture;
-import dev.anachron.picture.view.Slide;
-
 import dev.anachron.load.Loaded;
 import dev.anachron.load.course.Exercise;
 import dev.anachron.load.course.Syllabus.Lesson;
+import dev.anachron.page.FirstPicture;
 import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.page.SiteView;
@@ -17,7 +15,7 @@ import dev.anachron.page.SiteView.Price;
 import dev.anachron.page.SiteView.Question;
 import dev.anachron.page.SiteView.Step;
 import dev.anachron.picture.render.Png;
-
+import dev.anachron.picture.view.Slide;
 import dev.anachron.player.FilmText;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;

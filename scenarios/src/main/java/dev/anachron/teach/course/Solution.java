@@ -1,10 +1,5 @@
 package dev.anachron.teach.course;
 
-import dev.anachron.scenario.Expectation;
-import java.util.Optional;
-
-import dev.anachron.scenario.Scenario;
-
 import dev.anachron.load.Difference;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
@@ -16,10 +11,13 @@ import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Runs;
 import dev.anachron.run.Simulated;
+import dev.anachron.scenario.Expectation;
+import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Scenario.Variant;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -91,15 +89,20 @@ public record Solution(List<String> outside, long seed, List<Goal> goals) {
         return new Solution(outside, seed, goals);
     }
 
-    private static List<Goal> goals(Variant variant, Variant start, Runs.Simulator simulator, long seed) {
+    private static List<Goal> goals(
+            Variant variant, Variant start, Runs.Simulator simulator, long seed) {
         Simulated run = new Simulated(variant, simulator.run(variant.setup(), seed));
         Judged judged = Judgement.inShort(Runs.probed(List.of(run)).get(0));
         // An exercise may also ask to break the cluster.
         boolean repairs = judged.limits().isEmpty()
-                && variant.expectations().stream().noneMatch(one -> one.demand() instanceof Expectation.Violated);
+                && variant.expectations().stream()
+                        .noneMatch(one -> one.demand() instanceof Expectation.Violated);
         Optional<Goal> service = repairs && judged.met()
                 ? ServiceGoal.missed(judged.run(), () -> simulator.run(start.setup(), seed))
                 : Optional.empty();
-        return Stream.concat(judged.expectations().stream().map(met -> Goal.of(judged, met)), service.stream()).toList();
+        return Stream.concat(
+                        judged.expectations().stream().map(met -> Goal.of(judged, met)),
+                        service.stream())
+                .toList();
     }
 }

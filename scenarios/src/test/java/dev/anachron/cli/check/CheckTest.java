@@ -152,7 +152,8 @@ class CheckTest {
         assertThat(check(list.replace(":fail", ":info")).out())
                 .contains("linearizable violated")
                 .doesNotContain("--initial", "which failed");
-        assertThat(check(list.replace("[1]", "[2]").replace("[]", "[2]")).out()).contains("say --initial '[ 2 ]'");
+        assertThat(check(list.replace("[1]", "[2]").replace("[]", "[2]")).out())
+                .contains("say --initial '[ 2 ]'");
     }
 
     @Test

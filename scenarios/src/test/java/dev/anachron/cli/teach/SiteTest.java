@@ -111,7 +111,9 @@ class SiteTest {
     void theHeadingCountsTheLessonsThatTheSiteHas() throws IOException {
         Path site = folder.resolve("site");
         site(site, "monotonic-reads", "gc-pause-lock", scenario("own"));
-        assertThat(site.resolve("index.html")).content().contains("<h1>Consistency in 2 lessons</h1>");
+        assertThat(site.resolve("index.html"))
+                .content()
+                .contains("<h1>Consistency in 2 lessons</h1>");
     }
 
     /** The file of a scenario that takes no time. */

@@ -181,8 +181,7 @@ class ReasonsTest {
                   - { at: 30s, for: 200ms, crash: m1 }
                 expect: { unavailable-for: "< 2s" }
                 """);
-        assertThat(conclusion)
-                .contains("m1 waited for a fresh copy from db, but db was busy");
+        assertThat(conclusion).contains("m1 waited for a fresh copy from db, but db was busy");
     }
 
     private static String conclusion(String yaml, String... sets) throws InvalidScenarioException {

@@ -310,7 +310,8 @@ class HiddenMistakesTest {
     void theTimeToRecoverBeginsWhenCopiesHaveBeenHandled(String fault, boolean overdue) {
         Draft faulty = scenario("zab", "")
                 .with("faults", "[{ at: 0ms, for: 1s, " + fault + ": { share: 80% } }]");
-        Recovery recovery = new Recovery(faulty.setup().orElseThrow(), List.of(), SimTime.seconds(6));
+        Recovery recovery =
+                new Recovery(faulty.setup().orElseThrow(), List.of(), SimTime.seconds(6));
 
         recovery.faultChanged(SimTime.SECOND, 0, false);
         recovery.dequeued(SimTime.seconds(5), SimTime.SECOND);

@@ -1,7 +1,5 @@
 package dev.anachron.teach.course;
 
-import org.junit.jupiter.params.provider.ValueSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.engine.Simulation;
@@ -25,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The exercises of the course: each can be solved, and is not solved from the start. */
 @Tag("slow")
@@ -148,7 +147,8 @@ class ExercisesTest {
                 """);
         Source start = start("dethroned-leader", "");
 
-        Solution attempt = attempt(exercise, start, start, List.of("cluster.settings.election-timeout=" + timeout));
+        Solution attempt = attempt(
+                exercise, start, start, List.of("cluster.settings.election-timeout=" + timeout));
 
         assertThat(attempt.solved()).isFalse();
         assertThat(attempt.missing()).contains("succeeds before the first fault");

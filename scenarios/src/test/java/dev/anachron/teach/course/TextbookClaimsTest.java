@@ -1,7 +1,5 @@
 package dev.anachron.teach.course;
 
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.page.Badge;

@@ -1,12 +1,11 @@
 package dev.anachron.check.clock;
 
-import dev.anachron.trace.TraceEvent.Noted;
-
 import dev.anachron.base.LogicalTime;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact.Event;
+import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 import java.util.SortedMap;
@@ -19,9 +18,7 @@ import java.util.SortedMap;
  * @param past by node, how many of its events happened before this one, including this one
  */
 record Happening(
-        Noted noted, Event event,
-        List<Happening> causes,
-        SortedMap<NodeId, Integer> past) {
+        Noted noted, Event event, List<Happening> causes, SortedMap<NodeId, Integer> past) {
     NodeId node() {
         return noted.node();
     }

@@ -1,7 +1,5 @@
 package dev.anachron.check.coordination;
 
-import dev.anachron.trace.Trace;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.ZnodeRequest;
@@ -15,6 +13,7 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.SessionMessage;
 import dev.anachron.spi.Znodes;
+import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;

@@ -1,7 +1,5 @@
 package dev.anachron.check.linearizability;
 
-import dev.anachron.history.Outcome;
-
 import dev.anachron.base.Counts;
 import dev.anachron.base.Value;
 import dev.anachron.check.AbstractChecker;
@@ -15,6 +13,7 @@ import dev.anachron.check.linearizability.Zones.Register;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
+import dev.anachron.history.Outcome;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -124,7 +123,11 @@ public final class Linearizable extends AbstractChecker {
                 ? clash
                 : history.operations().stream()
                         .filter(one -> one.id() == read.id()
-                                || (one.outcome() == Outcome.FAIL && !read.precedes(one) && one.command().key().equals(read.command().key())))
+                                || (one.outcome() == Outcome.FAIL
+                                        && !read.precedes(one)
+                                        && one.command()
+                                                .key()
+                                                .equals(read.command().key())))
                         .toList();
     }
 

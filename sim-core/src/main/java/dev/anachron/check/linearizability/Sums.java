@@ -40,14 +40,22 @@ final class Sums {
 
     /** An answer above all that can have been added; null if it is not. */
     static @Nullable Wording tooMuch(Operation seer, List<Operation> all) {
-        long most = new Sums(all).all.stream().filter(o -> !seer.precedes(o)).mapToLong(Operations::delta).reduce(0, SimTime::plus);
+        long most = new Sums(all)
+                .all.stream()
+                        .filter(o -> !seer.precedes(o))
+                        .mapToLong(Operations::delta)
+                        .reduce(0, SimTime::plus);
         return !grows(all) || sum(seer) <= most
                 ? null
-                : wording(seer, (most == 0 ? "nothing" : "only " + most) + " can have been added by then.");
+                : wording(
+                        seer,
+                        (most == 0 ? "nothing" : "only " + most) + " can have been added by then.");
     }
 
     private static boolean grows(List<Operation> all) {
-        return all.stream().allMatch(o -> o.isRead() || (o.command() instanceof Command.Add add && add.delta() >= 0));
+        return all.stream()
+                .allMatch(o ->
+                        o.isRead() || (o.command() instanceof Command.Add add && add.delta() >= 0));
     }
 
     private static boolean answers(Operation operation) {

@@ -1,11 +1,10 @@
 package dev.anachron.check.measure;
 
-import dev.anachron.trace.Trace;
-
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.trace.AppliedEntries;
+import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
 
 /** For how long a node has not caught up when the run ends. It is measured only where a scenario names it. */
@@ -48,13 +47,13 @@ public record BehindFor() implements Measure {
     /** How far the nodes of one shard had applied its log in the end. */
     public static AppliedEntries entries(Trace trace) {
         AppliedEntries entries = new AppliedEntries();
-            trace.of(TraceEvent.Insight.class).forEach(event -> {
-                if (event instanceof TraceEvent.Noted noted) {
-                    entries.noted(noted.atNanos(), noted.node(), noted.fact());
-                } else if (event instanceof TraceEvent.ProcessChanged changed) {
-                    entries.processChanged(changed.node(), changed.change());
-                }
-            });
+        trace.of(TraceEvent.Insight.class).forEach(event -> {
+            if (event instanceof TraceEvent.Noted noted) {
+                entries.noted(noted.atNanos(), noted.node(), noted.fact());
+            } else if (event instanceof TraceEvent.ProcessChanged changed) {
+                entries.processChanged(changed.node(), changed.change());
+            }
+        });
         return entries;
     }
 }

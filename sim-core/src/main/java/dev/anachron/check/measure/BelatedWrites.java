@@ -1,20 +1,17 @@
 package dev.anachron.check.measure;
 
-import java.util.ArrayList;
-
-import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.history.History;
-
-import dev.anachron.check.CountedErrors;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.AbstractMeasure;
+import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,8 +26,10 @@ import java.util.Map;
 public final class BelatedWrites extends AbstractMeasure implements CountedErrors {
 
     public static final String NAME = "belated-writes";
+
     public BelatedWrites() {
-        super(NAME,
+        super(
+                NAME,
                 "How many writes took effect late: their client had given up, a read did not find them, and"
                         + " a later read did.");
     }
@@ -42,14 +41,19 @@ public final class BelatedWrites extends AbstractMeasure implements CountedError
 
     @Override
     public List<Evidence> example(Dossier run) {
-        return errors(run).stream().findFirst().map(write -> example(write, run.history())).orElse(List.of());
+        return errors(run).stream()
+                .findFirst()
+                .map(write -> example(write, run.history()))
+                .orElse(List.of());
     }
 
     /** The write, a read that did not find it, and a later one that did. */
     private static List<Evidence> example(Operation write, History history) {
         Value value = written(write.command());
         List<Operation> reads = history.operations().stream()
-                .filter(one -> one.ok() && one.isRead() && one.invokedNanos() > write.returnedNanos()
+                .filter(one -> one.ok()
+                        && one.isRead()
+                        && one.invokedNanos() > write.returnedNanos()
                         && one.command().key().equals(write.command().key()))
                 .toList();
         Operation missed = reads.stream()
@@ -57,7 +61,8 @@ public final class BelatedWrites extends AbstractMeasure implements CountedError
                 .min(Comparator.comparingLong(Operation::returnedNanos))
                 .orElseThrow();
         Operation found = reads.stream()
-                .filter(read -> read.value().equals(value) && read.invokedNanos() > missed.returnedNanos())
+                .filter(read ->
+                        read.value().equals(value) && read.invokedNanos() > missed.returnedNanos())
                 .findFirst()
                 .orElseThrow();
         return List.of(Evidence.of(write), Evidence.of(missed), Evidence.of(found));

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Explains why clients got no answer, or had to wait for one. The longest outage of a run has a story.
  */
 public final class Waits {
-    
+
     private static final String TERMINATION = "termination";
     private static final List<String> ABOUT_ANSWERS =
             List.of("availability", "unavailable-for", "elections", TERMINATION);
@@ -41,13 +41,14 @@ public final class Waits {
         }
 
         public Interval time() {
- return new Interval(fromNanos, toNanos);
- }
+            return new Interval(fromNanos, toNanos);
+        }
     }
 
     /** Whether a measure or checker is about clients that wait for answers. */
     public static boolean isAbout(String subject) {
-        return isAboutLongWaits(subject) || (isLatency(subject) && (subject.endsWith(".p50") || subject.endsWith(".mean")));
+        return isAboutLongWaits(subject)
+                || (isLatency(subject) && (subject.endsWith(".p50") || subject.endsWith(".mean")));
     }
 
     /** Whether the story is about one slow operation. */
@@ -77,10 +78,15 @@ public final class Waits {
     /** Outages and elections always count, and a slow answer from half a second on or during a fault. */
     private static boolean isLong(String subject, Dossier run) {
         Dossier part = worstPart(subject, run);
-        boolean always =
-                subject.equals("elections") || (!isLatency(subject) && hasOutage(part));
+        boolean always = subject.equals("elections") || (!isLatency(subject) && hasOutage(part));
         return waits(subject, part).stream()
-                .anyMatch(wait -> always || wait.nanos() >= LateAnswers.LONG_NANOS || (isLatency(subject) && part.timeline().faults().stream().anyMatch(strike -> strike.overlapNanos(wait.fromNanos, wait.toNanos) > 0)));
+                .anyMatch(wait -> always
+                        || wait.nanos() >= LateAnswers.LONG_NANOS
+                        || (isLatency(subject)
+                                && part.timeline().faults().stream()
+                                        .anyMatch(strike ->
+                                                strike.overlapNanos(wait.fromNanos, wait.toNanos)
+                                                        > 0)));
     }
 
     private static boolean hasOutage(Dossier part) {
@@ -125,7 +131,6 @@ public final class Waits {
                         run.parts(),
                         Comparator.comparingLong(part -> longestNanos(waits(subject, part))));
     }
-
 
     /** The wait that the story tells. */
     public static Optional<Wait> longest(String subject, Dossier part) {
@@ -197,13 +202,16 @@ public final class Waits {
     }
 
     /** The answer that took longest, or the one at the percentile that is measured. */
- private static Optional<Wait> slowest(String subject, Dossier part) {
- List<Operation> answered = part.history().operations().stream()
+    private static Optional<Wait> slowest(String subject, Dossier part) {
+        List<Operation> answered = part.history().operations().stream()
                 .filter(Operation::ok)
                 .filter(o -> !subject.startsWith("latency.write") || !o.isRead())
                 .filter(o -> !subject.startsWith("latency.read") || o.isRead())
-                .sorted(Comparator.comparingLong(Operation::latencyNanos)).toList();
- return answered.stream().skip(Math.max(0, (long) Math.ceil(quantile(subject) * answered.size()) - 1)).findFirst()
+                .sorted(Comparator.comparingLong(Operation::latencyNanos))
+                .toList();
+        return answered.stream()
+                .skip(Math.max(0, (long) Math.ceil(quantile(subject) * answered.size()) - 1))
+                .findFirst()
                 .map(o -> new Wait(o.client(), o.invokedNanos(), o.returnedNanos()));
     }
 

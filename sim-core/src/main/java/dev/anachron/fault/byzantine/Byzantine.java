@@ -1,11 +1,10 @@
 package dev.anachron.fault.byzantine;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Betrayal;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -147,9 +146,9 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
                         traitors,
                         () -> traitors.forEach(world::betrayNoMore))
                 .labelled(behaviour.noun() + " from " + FaultWords.parties(traitors) + victims)
-.told(
-                        "From here on, " + who + " broke the protocol (" + behaviour.noun() + victims
-                                + ").",
+                .told(
+                        "From here on, " + who + " broke the protocol (" + behaviour.noun()
+                                + victims + ").",
                         "From here on, " + who + " kept to the protocol again.");
         boolean lies =
                 behaviour instanceof Behaviour.Equivocate || behaviour instanceof Behaviour.Forge;

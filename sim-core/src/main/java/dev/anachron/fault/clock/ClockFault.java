@@ -1,13 +1,12 @@
 package dev.anachron.fault.clock;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.ClockHand;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -183,7 +182,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                 + NodeId.list(nodes);
         return new Strike(what, nodes, () -> clocks.forEach(this::end))
                 .labelled(FaultWords.of("clock", nodes) + " " + state())
-.told(clock + " " + began() + ".", clock + " " + ended() + ".");
+                .told(clock + " " + began() + ".", clock + " " + ended() + ".");
     }
 
     private String began() {
@@ -262,10 +261,12 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
     /** The end of the label, which suits one clock or several. */
     private String state() {
         if (trouble instanceof Drift drift) {
-            return "running " + Shares.percent(Math.abs(drift.share())) + (drift.share() < 0 ? " slow" : " fast");
+            return "running " + Shares.percent(Math.abs(drift.share()))
+                    + (drift.share() < 0 ? " slow" : " fast");
         }
         if (trouble instanceof Jump jump) {
-            return (jump.nanos() < 0 ? "set back by " : "set ahead by ") + FaultWords.time(jump.nanos());
+            return (jump.nanos() < 0 ? "set back by " : "set ahead by ")
+                    + FaultWords.time(jump.nanos());
         }
         if (trouble instanceof Strobe strobe) {
             return "jumping back and forth by " + FaultWords.time(strobe.nanos());

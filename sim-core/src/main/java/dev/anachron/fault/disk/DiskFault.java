@@ -1,7 +1,5 @@
 package dev.anachron.fault.disk;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Shares;
@@ -9,6 +7,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.fault.DiskHand;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -168,9 +167,9 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
                 : Strike.instant(what, nodes);
         String disk = (nodes.size() > 1 ? "The disks of " : "The disk of ") + NodeId.list(nodes);
         Strike told = strike.labelled(FaultWords.of("disk", nodes) + " " + state())
-.told(
-                disk + " " + began(nodes.size() > 1) + ".",
-                disk + (nodes.size() > 1 ? " were" : " was") + " in order again.");
+                .told(
+                        disk + " " + began(nodes.size() > 1) + ".",
+                        disk + (nodes.size() > 1 ? " were" : " was") + " in order again.");
         return trouble instanceof Rot rot && !rot.detected() ? told.lying() : told;
     }
 
@@ -249,7 +248,8 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
             return "set back by " + FaultWords.time(rollback.nanos()) + " at the next start";
         }
         if (trouble instanceof Rot rot) {
-            return "losing " + FaultWords.share(rot.share(), "records") + (rot.detected() ? "" : " unnoticed");
+            return "losing " + FaultWords.share(rot.share(), "records")
+                    + (rot.detected() ? "" : " unnoticed");
         }
         if (trouble instanceof Stall) {
             return "not answering";

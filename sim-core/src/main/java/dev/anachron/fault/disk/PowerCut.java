@@ -1,10 +1,9 @@
 package dev.anachron.fault.disk;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -45,6 +44,6 @@ public record PowerCut(List<String> targets) implements Fault {
                         nodes,
                         () -> nodes.forEach(world::endCrash))
                 .labelled("power cut at " + FaultWords.parties(nodes))
-.told(NodeId.list(nodes) + " lost power.", "");
+                .told(NodeId.list(nodes) + " lost power.", "");
     }
 }

@@ -1,10 +1,9 @@
 package dev.anachron.fault.link;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.Latency;
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.network.Fate;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;

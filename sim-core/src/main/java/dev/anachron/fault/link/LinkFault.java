@@ -1,10 +1,9 @@
 package dev.anachron.fault.link;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Filter;
 import dev.anachron.fault.World;
 import dev.anachron.network.Envelope;
@@ -55,9 +54,13 @@ public record LinkFault(Filter filter, Trouble trouble) implements Fault {
         String messages = which.told(world);
         return trouble.told(
                 new Strike(what, which.parties(), () -> world.remove(rule))
-                        .labelled(FaultWords.share(trouble.share(), which.label(world)) + " " + trouble.effect())
- .told("From here on, " + FaultWords.share(trouble.share(), "messages ") + messages + " were " + trouble.effect() + ".",
- "Messages " + messages + " were no longer " + trouble.effect() + "."),
+                        .labelled(FaultWords.share(trouble.share(), which.label(world)) + " "
+                                + trouble.effect())
+                        .told(
+                                "From here on, " + FaultWords.share(trouble.share(), "messages ")
+                                        + messages + " were " + trouble.effect() + ".",
+                                "Messages " + messages + " were no longer " + trouble.effect()
+                                        + "."),
                 messages);
     }
 

@@ -1,13 +1,10 @@
 package dev.anachron.fault.link;
 
-import java.util.function.Function;
-
 import dev.anachron.base.Counts;
-import dev.anachron.base.Enumerations;
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.DescriptionSearch;
+import dev.anachron.base.Enumerations;
 import dev.anachron.base.NodeId;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Filter;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
@@ -16,6 +13,7 @@ import dev.anachron.network.Envelope;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -75,7 +73,9 @@ record Matching(
     String told(World world) {
         String types = String.join(" and ", filter.types());
         String number = filter.number() == null ? "" : "with number " + filter.number() + " ";
-        return (types.isEmpty() ? "" : "of type " + types + " ") + number + rest(toldWhere(world, Matching::listed));
+        return (types.isEmpty() ? "" : "of type " + types + " ")
+                + number
+                + rest(toldWhere(world, Matching::listed));
     }
 
     /** {@code messages of type Append in term 3 to n2}. */
@@ -85,7 +85,9 @@ record Matching(
                 + (filter.term() == null ? "" : " in term " + filter.term())
                 + (filter.key() == null ? "" : " about " + filter.key())
                 + (isEverywhere(world) ? "" : " " + toldWhere(world, FaultWords::parties))
-                + (filter.except().isEmpty() ? "" : " (with " + Counts.of(filter.except().size(), "exception") + ")");
+                + (filter.except().isEmpty()
+                        ? ""
+                        : " (with " + Counts.of(filter.except().size(), "exception") + ")");
     }
 
     private boolean isEverywhere(World world) {

@@ -1,11 +1,10 @@
 package dev.anachron.fault.link;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shares;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.network.Fate;
 import dev.anachron.network.LinkRule;
 import dev.anachron.spi.FailureMode;

@@ -1,10 +1,9 @@
 package dev.anachron.fault.membership;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.Administer;
@@ -46,8 +45,9 @@ public record Membership(List<String> add, List<String> remove) implements Fault
         String what =
                 added.isEmpty() ? "remove " + Targets.text(removed) : "add " + Targets.text(added);
         return Strike.instant(what, concerned)
-                .labelled("request to " + (added.isEmpty() ? "remove " : "add ") + FaultWords.parties(concerned))
-.told(
+                .labelled("request to " + (added.isEmpty() ? "remove " : "add ")
+                        + FaultWords.parties(concerned))
+                .told(
                         "The leader was told to " + (added.isEmpty() ? "remove " : "add ")
                                 + NodeId.list(concerned) + ".",
                         "");

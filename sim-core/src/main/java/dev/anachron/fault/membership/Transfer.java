@@ -1,10 +1,9 @@
 package dev.anachron.fault.membership;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.Administer;
@@ -39,6 +38,6 @@ public record Transfer(List<String> targets) implements Fault {
         to.forEach(node -> world.administer(new Administer.TransferLeadership(node)));
         return Strike.instant("transfer leadership to " + Targets.text(to), to)
                 .labelled("request to hand over to " + FaultWords.parties(to))
-.told("The leader was told to hand over to " + NodeId.list(to) + ".", "");
+                .told("The leader was told to hand over to " + NodeId.list(to) + ".", "");
     }
 }

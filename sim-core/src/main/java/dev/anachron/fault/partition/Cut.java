@@ -1,9 +1,8 @@
 package dev.anachron.fault.partition;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.World;
 import dev.anachron.network.Envelope;
 import dev.anachron.network.Fate;

@@ -1,10 +1,9 @@
 package dev.anachron.fault.partition;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.network.Topology;
@@ -63,7 +62,11 @@ public record Partition(List<List<String>> groups, boolean oneWay) implements Fa
         List<List<NodeId>> apart = apart(parties);
         Strike strike = Cut.inject(world, between(apart), parts, concerned);
         return oneWay
-                ? Cut.ofLinks(strike, apart.stream().map(FaultWords::parties).collect(Collectors.joining(" to ", "one way from ", "")))
+                ? Cut.ofLinks(
+                        strike,
+                        apart.stream()
+                                .map(FaultWords::parties)
+                                .collect(Collectors.joining(" to ", "one way from ", "")))
                 : strike.labelled(Cut.label(apart));
     }
 

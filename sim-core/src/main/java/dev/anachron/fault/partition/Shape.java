@@ -44,7 +44,10 @@ enum Shape {
             List<NodeId> order = new ArrayList<>(random.shuffled(nodes));
             NodeId bridge = order.remove(nodes.size() / 2);
             Parts halves = split(order, nodes.size() / 2);
-            return new Parts(halves.text() + ", bridge " + bridge, halves.label() + ", with " + bridge + " on both sides", halves.cut());
+            return new Parts(
+                    halves.text() + ", bridge " + bridge,
+                    halves.label() + ", with " + bridge + " on both sides",
+                    halves.cut());
         }
     },
 
@@ -65,7 +68,10 @@ enum Shape {
                     cut.add(new Topology.Link(unheard, hears));
                 }
             }
-            return new Parts("majorities ring " + Targets.text(ring), "partition in which each node hears a different majority", cut);
+            return new Parts(
+                    "majorities ring " + Targets.text(ring),
+                    "partition in which each node hears a different majority",
+                    cut);
         }
     };
 
@@ -89,6 +95,9 @@ enum Shape {
         List<NodeId> there = order.subList(size, order.size());
         List<Topology.Link> cut = new ArrayList<>(Topology.links(here, there));
         cut.addAll(Topology.links(there, here));
-        return new Parts(Targets.text(here) + " | " + Targets.text(there), Cut.label(List.of(here, there)), cut);
+        return new Parts(
+                Targets.text(here) + " | " + Targets.text(there),
+                Cut.label(List.of(here, there)),
+                cut);
     }
 }

@@ -1,10 +1,9 @@
 package dev.anachron.fault.process;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -43,6 +42,6 @@ public record Crash(List<String> targets) implements Fault {
         return new Strike(
                         "crash " + Targets.text(nodes), nodes, () -> nodes.forEach(world::endCrash))
                 .labelled("crash of " + FaultWords.parties(nodes))
-.toldByProcesses();
+                .toldByProcesses();
     }
 }

@@ -92,7 +92,7 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
                         List.of(),
                         rounds::end)
                 .labelled("repeated crashes of the leader")
-.told(
+                .told(
                         "From here on, the leader crashed again and again.",
                         "The leader was left alone again.");
     }

@@ -1,7 +1,5 @@
 package dev.anachron.fault.process;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.Distribution;
 import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
@@ -9,6 +7,7 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -66,8 +65,10 @@ public record Gc(List<String> targets, Latency every, Latency pause) implements 
         nodes.forEach(node -> collect(world, node, world.random().child(node.name())));
         String what = "gc on " + Targets.text(nodes) + " (pause " + pause.text() + "; every "
                 + every.text() + ")";
-        return new Strike(what, nodes, () -> nodes.forEach(world::resume)).labelled("repeated pauses of " + FaultWords.parties(nodes) + ", each for " + FaultWords.time(pause))
-.toldByProcesses();
+        return new Strike(what, nodes, () -> nodes.forEach(world::resume))
+                .labelled("repeated pauses of " + FaultWords.parties(nodes) + ", each for "
+                        + FaultWords.time(pause))
+                .toldByProcesses();
     }
 
     private void collect(World world, NodeId node, RandomStream own) {

@@ -1,10 +1,9 @@
 package dev.anachron.fault.process;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -56,7 +55,8 @@ public record Pause(List<String> targets, boolean withinHandler) implements Faul
                         "pause " + Targets.text(nodes) + (withinHandler ? " within a handler" : ""),
                         nodes,
                         () -> nodes.forEach(world::resume))
-                .labelled("pause of " + FaultWords.parties(nodes) + (withinHandler ? " in the middle of a step" : ""))
-.toldByProcesses();
+                .labelled("pause of " + FaultWords.parties(nodes)
+                        + (withinHandler ? " in the middle of a step" : ""))
+                .toldByProcesses();
     }
 }

@@ -1,10 +1,9 @@
 package dev.anachron.fault.process;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -38,7 +37,8 @@ public record Restart(List<String> targets) implements Fault {
         List<NodeId> nodes = Targets.resolve(world, targets);
         nodes.forEach(world::crash);
         nodes.forEach(world::restart);
-        return Strike.instant("restart " + Targets.text(nodes), nodes).labelled("restart of " + FaultWords.parties(nodes))
-.toldByProcesses();
+        return Strike.instant("restart " + Targets.text(nodes), nodes)
+                .labelled("restart of " + FaultWords.parties(nodes))
+                .toldByProcesses();
     }
 }

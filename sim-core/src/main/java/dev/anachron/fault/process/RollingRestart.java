@@ -1,11 +1,10 @@
 package dev.anachron.fault.process;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -63,13 +62,13 @@ public record RollingRestart(List<String> targets, long downNanos, long everyNan
         String what = "rolling restart of " + Targets.text(nodes) + " (" + SimTime.span(downNanos)
                 + " down, every " + SimTime.span(everyNanos) + ")";
         String label = "rolling restart of " + FaultWords.parties(nodes);
-if (nodes.isEmpty()) {
-            return Strike.instant(what, nodes).labelled(label)
-.toldByProcesses();
+        if (nodes.isEmpty()) {
+            return Strike.instant(what, nodes).labelled(label).toldByProcesses();
         }
         restart(world, nodes, node -> {});
-        return new Strike(what, nodes, () -> nodes.forEach(world::endCrash)).labelled(label)
-.toldByProcesses();
+        return new Strike(what, nodes, () -> nodes.forEach(world::endCrash))
+                .labelled(label)
+                .toldByProcesses();
     }
 
     void restart(World world, List<NodeId> nodes, Consumer<NodeId> whileDown) {

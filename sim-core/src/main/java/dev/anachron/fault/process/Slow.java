@@ -1,10 +1,9 @@
 package dev.anachron.fault.process;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -57,7 +56,7 @@ public record Slow(List<String> targets, double times) implements Fault {
                         nodes,
                         () -> nodes.forEach(world::slowNoMore))
                 .labelled("slowdown of " + FaultWords.parties(nodes) + " by a factor of " + factor)
-.told(
+                .told(
                         "From here on, " + who + " took " + factor + " times as long for all work.",
                         "From here on, " + who + " worked at normal speed again.");
     }

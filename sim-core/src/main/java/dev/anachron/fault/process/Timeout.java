@@ -1,10 +1,9 @@
 package dev.anachron.fault.process;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -51,6 +50,6 @@ public record Timeout(List<String> targets, String timer) implements Fault {
         String fired = timer.isEmpty() ? "The next timer" : "The timer " + timer;
         return Strike.instant("timeout" + which + " at " + Targets.text(parties), parties)
                 .labelled("early time-out" + which + " at " + FaultWords.parties(parties))
-.told(fired + " of " + NodeId.list(parties) + " fired before its time.", "");
+                .told(fired + " of " + NodeId.list(parties) + " fired before its time.", "");
     }
 }

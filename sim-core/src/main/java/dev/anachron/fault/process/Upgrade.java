@@ -1,11 +1,10 @@
 package dev.anachron.fault.process;
 
-import dev.anachron.fault.FaultWords;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.FaultKind;
+import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.FailureMode;
@@ -75,8 +74,7 @@ public record Upgrade(
                 + SimTime.span(downNanos) + " down, every " + SimTime.span(everyNanos)
                 + (backNanos == 0 ? "" : ", back after " + SimTime.span(backNanos)) + ")";
         if (nodes.isEmpty()) {
-            return Strike.instant(what, nodes).labelled(label(nodes))
-.toldByProcesses();
+            return Strike.instant(what, nodes).labelled(label(nodes)).toldByProcesses();
         }
         List<NodeId> upgraded = nodes.subList(0, turns(nodes.size()));
         restart(world, upgraded, version);
@@ -85,7 +83,7 @@ public record Upgrade(
         }
         return new Strike(what, nodes, () -> nodes.forEach(world::endCrash))
                 .labelled(label(upgraded))
-.told(
+                .told(
                         "The upgrade of " + NodeId.list(upgraded) + " to version " + version
                                 + " began"
                                 + (upgraded.size() > 1 ? ", one after the other" : "")
@@ -109,6 +107,7 @@ public record Upgrade(
     }
 
     private String label(List<NodeId> nodes) {
-        return "upgrade of " + FaultWords.parties(nodes) + " to version " + version + (backNanos == 0 ? "" : " and back");
+        return "upgrade of " + FaultWords.parties(nodes) + " to version " + version
+                + (backNanos == 0 ? "" : " and back");
     }
 }

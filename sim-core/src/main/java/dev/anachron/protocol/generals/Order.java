@@ -1,9 +1,8 @@
 package dev.anachron.protocol.generals;
 
-import dev.anachron.base.OralMessage;
-
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.OralMessage;
 import dev.anachron.spi.Message;
 
 import java.util.List;

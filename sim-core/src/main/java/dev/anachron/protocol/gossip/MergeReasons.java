@@ -1,8 +1,8 @@
 package dev.anachron.protocol.gossip;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.spi.Outbox;
 import dev.anachron.base.crdt.ReplicatedObjects;
+import dev.anachron.spi.Outbox;
 
 /** Says what a naive merge has dropped, for stories. Nothing here changes a run. */
 record MergeReasons(Rules rules, Kept mine, Kept its, Kept both) {
@@ -41,8 +41,9 @@ record MergeReasons(Rules rules, Kept mine, Kept its, Kept both) {
     /** With several objects, a story may be about another one. */
     private String values(String key) {
         return both.objects().count() == 1 && both.objects().counters().containsKey(key)
-                ? " (" + mine.objects().value(key).text() + " and " + its.objects().value(key).text()
-                        + " gave " + both.objects().value(key).text() + ")"
+                ? " (" + mine.objects().value(key).text() + " and "
+                        + its.objects().value(key).text() + " gave "
+                        + both.objects().value(key).text() + ")"
                 : "";
     }
 }

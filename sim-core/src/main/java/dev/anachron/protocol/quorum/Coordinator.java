@@ -171,8 +171,12 @@ final class Coordinator {
         }
         Cell result = rules.result(round.cells.values());
         if (rules.answer() != Rules.Answer.NEWEST && round.newest().isNewerThan(result)) {
-            String taken = rules.answer() == Rules.Answer.MAJORITY_VOTE ? "the commonest answer" : "the first answer with a value";
-            out.refuses(context.self(), to -> to.value("it took " + taken + ", not the newest version"));
+            String taken = rules.answer() == Rules.Answer.MAJORITY_VOTE
+                    ? "the commonest answer"
+                    : "the first answer with a value";
+            out.refuses(
+                    context.self(),
+                    to -> to.value("it took " + taken + ", not the newest version"));
         }
         if (rules.repair() == Rules.Repair.BLOCKING && !result.version().equals(Version.NONE)) {
             writeBack(round, result, out);

@@ -37,8 +37,10 @@ final class StandIns {
         if (written == null) {
             List<NodeId> standIns = standIns(round, round.cells.size());
             if (!standIns.isEmpty() && !round.isAnswered()) {
-                out.refuses(context.self(), to -> to.value("it had stopped waiting for the replicas, and let "
-                        + NodeId.list(standIns) + " stand in for them"));
+                out.refuses(
+                        context.self(),
+                        to -> to.value("it had stopped waiting for the replicas, and let "
+                                + NodeId.list(standIns) + " stand in for them"));
             }
             standIns.forEach(node -> coordinator.get(round, node, out));
         } else {

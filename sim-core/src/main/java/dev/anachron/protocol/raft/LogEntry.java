@@ -1,11 +1,10 @@
 package dev.anachron.protocol.raft;
 
-import dev.anachron.base.MemberList;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.Fingerprint;
+import dev.anachron.base.MemberList;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Version;

@@ -1,7 +1,5 @@
 package dev.anachron.protocol.transactions;
 
-import dev.anachron.spi.internal.TransactionStep;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
@@ -29,6 +27,7 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.TransactionStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -150,7 +149,7 @@ final class Coordinator {
         } else if (!wasRefused(request)) {
             if (current != null) {
                 Steps.aborted(current, TransactionStep.Ground.GIVEN_UP, out);
-abort(current, null, out); // its client has given up
+                abort(current, null, out); // its client has given up
             }
             begin(new Running(request, transaction, clock.nowNanos()), out);
         }
@@ -196,7 +195,7 @@ abort(current, null, out); // its client has given up
     private boolean takeSnapshot(Running one, Outbox out) {
         if (oracle.isHere()) {
             one.snapshot = oracle.now();
-Steps.snapshot(one, rules, out);
+            Steps.snapshot(one, rules, out);
             return true;
         }
         out.setTimer(new TooLate(one.ticket), patienceNanos);
@@ -221,7 +220,7 @@ Steps.snapshot(one, rules, out);
             commit(one, time.time(), out);
         } else if (one.snapshot == Branch.NO_SNAPSHOT) {
             one.snapshot = time.time();
-Steps.snapshot(one, rules, out);
+            Steps.snapshot(one, rules, out);
             next(one, out);
         }
     }
@@ -236,16 +235,18 @@ Steps.snapshot(one, rules, out);
             }
             one.next++;
             if (statement instanceof Statement.Wait wait) {
-Steps.add(one.ticket, new TransactionStep.Slept(wait.nanos()), out);
+                Steps.add(one.ticket, new TransactionStep.Slept(wait.nanos()), out);
                 out.setTimer(new NextStatement(one.ticket), Math.max(1, wait.nanos()));
                 return;
             } else if (!(statement instanceof Statement.OnlyIf only)) {
                 ask(one, one.resolved(statement), out);
                 return;
             } else {
-Steps.add(one.ticket, new TransactionStep.Compared(only, one.sum()), out);
-if (!only.allows(one.sum())) { break; }
-}
+                Steps.add(one.ticket, new TransactionStep.Compared(only, one.sum()), out);
+                if (!only.allows(one.sum())) {
+                    break;
+                }
+            }
         }
         end(one, out);
     }
@@ -313,14 +314,14 @@ if (!only.allows(one.sum())) { break; }
         boolean writes = here.writes(one.ticket);
         long time = writes && rules.snapshots() ? oracle.next(0, out) : oracle.now();
         Steps.committed(one.ticket, time, false, rules, out);
-one.number(here.commitHere(one.ticket, time, out));
+        one.number(here.commitHere(one.ticket, time, out));
         answer(one, out);
     }
 
     /** Two-phase commit: first all participants vote. */
     private void prepare(Running one, Outbox out) {
         one.prepares = true;
-Steps.add(one.ticket, new TransactionStep.Prepared(List.copyOf(one.participants)), out);
+        Steps.add(one.ticket, new TransactionStep.Prepared(List.copyOf(one.participants)), out);
         one.awaited.addAll(one.participants);
         out.setTimer(new TooLate(one.ticket), patienceNanos);
         for (NodeId participant : List.copyOf(one.participants)) {
@@ -351,8 +352,8 @@ Steps.add(one.ticket, new TransactionStep.Prepared(List.copyOf(one.participants)
             long time = oracle.next(one.after, out);
             out.cancelTimer(new TooLate(one.ticket));
             long waitNanos = Math.max(1, oracle.untilPast(time));
-Steps.add(one.ticket, new TransactionStep.CommitWait(waitNanos), out);
-out.setTimer(new TimeIsPast(one.ticket, time), waitNanos);
+            Steps.add(one.ticket, new TransactionStep.CommitWait(waitNanos), out);
+            out.setTimer(new TimeIsPast(one.ticket, time), waitNanos);
         } else if (oracle.isHere()) {
             commit(one, oracle.next(one.after, out), out);
         } else {
@@ -374,7 +375,8 @@ out.setTimer(new TimeIsPast(one.ticket, time), waitNanos);
             return;
         }
         Steps.committed(one.ticket, time, !writers.isEmpty(), rules, out);
-if (!writers.isEmpty()) { decided.put(one.ticket, new Decision(time, new ArrayList<>(writers)));
+        if (!writers.isEmpty()) {
+            decided.put(one.ticket, new Decision(time, new ArrayList<>(writers)));
             if (rules.logsDecisions()) {
                 out.save(new Decided(one.ticket, time, writers));
             }
@@ -387,8 +389,8 @@ if (!writers.isEmpty()) { decided.put(one.ticket, new Decision(time, new ArrayLi
     private void beginCommitWait(Ticket ticket, long time, Outbox out) {
         if (rules.overlapsCommitWait() && oracle.untilPast(time) > 0) {
             long waitNanos = oracle.untilPast(time);
-Steps.add(ticket, new TransactionStep.CommitWait(waitNanos), out);
-inCommitWait.add(ticket);
+            Steps.add(ticket, new TransactionStep.CommitWait(waitNanos), out);
+            inCommitWait.add(ticket);
             out.setTimer(new CommitWait(ticket), waitNanos);
         }
     }
@@ -506,7 +508,7 @@ inCommitWait.add(ticket);
             wire.send(from, new Commit(ticket, decision.time()), out);
         } else if (find(ticket) == null) {
             Steps.add(ticket, new TransactionStep.PresumedAbort(from), out);
-wire.send(from, new Abort(ticket), out);
+            wire.send(from, new Abort(ticket), out);
         }
     }
 

@@ -1,10 +1,5 @@
 package dev.anachron.protocol.transactions;
 
-import dev.anachron.spi.internal.AttemptId;
-import dev.anachron.spi.internal.TransactionStep;
-
-import dev.anachron.spi.internal.Journal;
-
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Durable;
@@ -13,6 +8,9 @@ import dev.anachron.spi.Message;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.AttemptId;
+import dev.anachron.spi.internal.Journal;
+import dev.anachron.spi.internal.TransactionStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -106,11 +104,13 @@ final class Held implements Outbox, Journal {
         effects.add(out -> out.note(fact));
     }
 
-@Override
-public boolean keepsSteps() { return Steps.areKept(now); }
+    @Override
+    public boolean keepsSteps() {
+        return Steps.areKept(now);
+    }
 
-@Override
-public void add(AttemptId attempt, TransactionStep step) {
-effects.add(out -> ((Journal) out).add(attempt, step));
-}
+    @Override
+    public void add(AttemptId attempt, TransactionStep step) {
+        effects.add(out -> ((Journal) out).add(attempt, step));
+    }
 }

@@ -1,7 +1,5 @@
 package dev.anachron.protocol.transactions;
 
-import dev.anachron.spi.internal.TransactionStep;
-
 import dev.anachron.base.Action;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -27,6 +25,7 @@ import dev.anachron.spi.LocalClock;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.TransactionStep;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +112,7 @@ final class Participant {
                 && !branch.prepared) {
             branch.snapshot = rules.commonSnapshots() ? ask.snapshot() : table.latest();
             latestRead = Math.max(latestRead, branch.snapshot);
-Steps.snapshot(branch, rules, out);
+            Steps.snapshot(branch, rules, out);
         }
         if (branch.step >= ask.step() || branch.prepared) {
             return; // a copy of the message
@@ -135,7 +134,7 @@ Steps.snapshot(branch, rules, out);
     }
 
     private void waitFor(Lock lock, Outbox out) {
-Steps.waited(lock, locks, out);
+        Steps.waited(lock, locks, out);
         if (deadlocks.searchesAtOnce()) {
             endDeadlocks(lock.owner(), out);
         }
@@ -154,7 +153,7 @@ Steps.waited(lock, locks, out);
         deadlocks.victim(waiter, locks, branches).ifPresent(victim -> {
             String with = locks.blockersOf(victim.ticket).first().text();
             Steps.victim(victim.ticket, locks, out);
-stop(victim, new Reason.Deadlock(with), out);
+            stop(victim, new Reason.Deadlock(with), out);
             endDeadlocks(waiter, out); // it may be part of another cycle
         });
     }
@@ -217,7 +216,7 @@ stop(victim, new Reason.Deadlock(with), out);
             next = locks.releaseCondition(branch.ticket, actions);
         }
         Steps.executed(branch.ticket, statement, actions, rules, out);
-note(branch.ticket, new Progress.Did(actions), out);
+        note(branch.ticket, new Progress.Did(actions), out);
         wire.send(
                 branch.coordinator,
                 new Executed(branch.ticket, branch.step, branch.id, actions),
@@ -378,7 +377,7 @@ note(branch.ticket, new Progress.Did(actions), out);
         } else {
             branch.prepared = true;
             Steps.add(ticket, new TransactionStep.Voted(coordinator, rules.logsVotes()), out);
-if (rules.logsVotes()) {
+            if (rules.logsVotes()) {
                 out.save(new Voted(ticket, coordinator, writes, changes(branch)));
                 if (current) {
                     out.save(new Watched(
@@ -429,9 +428,9 @@ if (rules.logsVotes()) {
         if (branch != null && branch.prepared) {
             apply(branch, time, changes(branch), out);
         } else {
-Steps.add(ticket, new TransactionStep.CommitIgnored(), out);
-}
-if (!rules.replicates()) {
+            Steps.add(ticket, new TransactionStep.CommitIgnored(), out);
+        }
+        if (!rules.replicates()) {
             wire.send(coordinator, new Committed(ticket), out);
         }
     }
@@ -439,8 +438,11 @@ if (!rules.replicates()) {
     void abort(Ticket ticket, Outbox out) {
         Branch branch = branches.get(ticket);
         if (branch != null && branch.prepared) {
-            out.save(new Dropped(ticket)); }
-if (branch != null) {Steps.add(ticket, new TransactionStep.RolledBack(), out);}
+            out.save(new Dropped(ticket));
+        }
+        if (branch != null) {
+            Steps.add(ticket, new TransactionStep.RolledBack(), out);
+        }
         drop(ticket, out);
     }
 
@@ -463,7 +465,9 @@ if (branch != null) {Steps.add(ticket, new TransactionStep.RolledBack(), out);}
     }
 
     private void apply(Branch branch, long time, List<Change> changes, Outbox out) {
-if (Steps.areKept(out)) {Steps.add(branch.ticket, new TransactionStep.Applied(numbered(branch)), out);}
+        if (Steps.areKept(out)) {
+            Steps.add(branch.ticket, new TransactionStep.Applied(numbered(branch)), out);
+        }
         if (!changes.isEmpty()) {
             out.save(new Applied(branch.ticket, time, changes));
         } else if (branch.prepared) {

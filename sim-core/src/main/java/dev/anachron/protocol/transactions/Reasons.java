@@ -1,13 +1,12 @@
 package dev.anachron.protocol.transactions;
 
-import dev.anachron.spi.internal.TransactionStep;
-
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.protocol.transactions.Locks.Lock;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
+import dev.anachron.spi.internal.TransactionStep;
 
 import java.util.List;
 
@@ -16,7 +15,7 @@ final class Reasons {
     private final NodeId self;
     private final NodeId oracle;
     private final boolean asksOracle;
-private final long patienceNanos;
+    private final long patienceNanos;
 
     /** Every transaction may give it, so it is made once. */
     private final Described timestamp = to -> to.value(timestamp());
@@ -24,7 +23,7 @@ private final long patienceNanos;
     Reasons(NodeContext context, Oracle oracle) {
         this.self = context.self();
         this.oracle = oracle.node();
-this.asksOracle = !oracle.isHere();
+        this.asksOracle = !oracle.isHere();
         this.patienceNanos = context.settings().duration("lock-timeout");
     }
 
@@ -59,13 +58,13 @@ this.asksOracle = !oracle.isHere();
     }
 
     void aborts(Running one, Reason why, Outbox out) {
-Steps.aborted(one, why, out);
+        Steps.aborted(one, why, out);
         out.refuses(
                 one.ticket.client(), to -> to.value("it aborted the transaction, " + because(why)));
     }
 
     void abortsByMajority(Running one, Outbox out) {
-Steps.aborted(one, TransactionStep.Ground.MAJORITY, out);
+        Steps.aborted(one, TransactionStep.Ground.MAJORITY, out);
         out.refuses(
                 one.ticket.client(),
                 to -> to.word(
@@ -73,7 +72,7 @@ Steps.aborted(one, TransactionStep.Ground.MAJORITY, out);
     }
 
     void abortsLate(Running one, Outbox out) {
-Steps.timedOut(one, self, asksOracle ? List.of(oracle) : List.of(), out);
+        Steps.timedOut(one, self, asksOracle ? List.of(oracle) : List.of(), out);
         out.refuses(
                 one.ticket.client(),
                 to -> to.value("it aborted the transaction after waiting "
@@ -132,8 +131,10 @@ Steps.timedOut(one, self, asksOracle ? List.of(oracle) : List.of(), out);
     }
 
     void waitsForDecision(Branch branch, boolean ofMajority, Outbox out) {
-        if (!ofMajority && branch.coordinator.equals(self)) { return; }
-Steps.add(branch.ticket, new TransactionStep.Inquired(ofMajority), out);
+        if (!ofMajority && branch.coordinator.equals(self)) {
+            return;
+        }
+        Steps.add(branch.ticket, new TransactionStep.Inquired(ofMajority), out);
         out.waits(
                 branch.ticket.client(),
                 to -> to.value("the decision of "
@@ -142,7 +143,7 @@ Steps.add(branch.ticket, new TransactionStep.Inquired(ofMajority), out);
     }
 
     void abandons(Branch branch, Outbox out) {
-Steps.add(branch.ticket, new TransactionStep.Abandoned(branch.coordinator), out);
+        Steps.add(branch.ticket, new TransactionStep.Abandoned(branch.coordinator), out);
         out.refuses(
                 branch.ticket.client(),
                 to -> to.value("it dropped the transaction, since its coordinator "

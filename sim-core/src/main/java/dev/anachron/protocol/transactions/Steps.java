@@ -1,17 +1,13 @@
 package dev.anachron.protocol.transactions;
 
-import dev.anachron.base.NodeId;
-
 import dev.anachron.base.Action;
-import dev.anachron.spi.internal.AttemptId;
-import java.util.Collection;
-import java.util.List;
-import dev.anachron.spi.Outbox;
+import dev.anachron.base.NodeId;
 import dev.anachron.base.Statement;
-import dev.anachron.spi.internal.TransactionStep;
-
 import dev.anachron.protocol.transactions.Locks.Lock;
+import dev.anachron.spi.Outbox;
+import dev.anachron.spi.internal.AttemptId;
 import dev.anachron.spi.internal.Journal;
+import dev.anachron.spi.internal.TransactionStep;
 import dev.anachron.spi.internal.TransactionStep.Aborted;
 import dev.anachron.spi.internal.TransactionStep.Committed;
 import dev.anachron.spi.internal.TransactionStep.Decision;
@@ -23,87 +19,151 @@ import dev.anachron.spi.internal.TransactionStep.Validation;
 import dev.anachron.spi.internal.TransactionStep.Victim;
 import dev.anachron.spi.internal.TransactionStep.Waited;
 
+import java.util.Collection;
+import java.util.List;
+
 /** Writes the steps of transactions into the journal, for stories. Nothing here changes a run. */
 final class Steps {
-private Steps() {}
+    private Steps() {}
 
-static boolean areKept(Outbox out) { return out instanceof Journal journal && journal.keepsSteps(); }
+    static boolean areKept(Outbox out) {
+        return out instanceof Journal journal && journal.keepsSteps();
+    }
 
-static void add(Ticket ticket, TransactionStep step, Outbox out) {
-if (areKept(out)) { ((Journal) out).add(id(ticket), step); }
-}
+    static void add(Ticket ticket, TransactionStep step, Outbox out) {
+        if (areKept(out)) {
+            ((Journal) out).add(id(ticket), step);
+        }
+    }
 
-private static AttemptId id(Ticket ticket) { return new AttemptId(ticket.client(), ticket.serial(), ticket.attempt()); }
+    private static AttemptId id(Ticket ticket) {
+        return new AttemptId(ticket.client(), ticket.serial(), ticket.attempt());
+    }
 
-static void snapshot(Running one, Rules rules, Outbox out) {
-if (areKept(out) && rules.commonSnapshots()) {
-add(one.ticket, new Snapshot(one.snapshot, rules.usesClocks() ? Snapshot.Source.CLOCK : Snapshot.Source.ORACLE), out);
-}
-}
+    static void snapshot(Running one, Rules rules, Outbox out) {
+        if (areKept(out) && rules.commonSnapshots()) {
+            add(
+                    one.ticket,
+                    new Snapshot(
+                            one.snapshot,
+                            rules.usesClocks() ? Snapshot.Source.CLOCK : Snapshot.Source.ORACLE),
+                    out);
+        }
+    }
 
-static void snapshot(Branch branch, Rules rules, Outbox out) {
-if (areKept(out) && rules.snapshots() && !rules.commonSnapshots()) {
-add(branch.ticket, new Snapshot(branch.snapshot, Snapshot.Source.PARTICIPANT), out);
-}
-}
+    static void snapshot(Branch branch, Rules rules, Outbox out) {
+        if (areKept(out) && rules.snapshots() && !rules.commonSnapshots()) {
+            add(branch.ticket, new Snapshot(branch.snapshot, Snapshot.Source.PARTICIPANT), out);
+        }
+    }
 
-static void executed(Ticket ticket, Statement statement, List<Action> actions, Rules rules, Outbox out) {
-if (areKept(out)) { add(ticket, new Executed(List.copyOf(actions), guard(statement, rules)), out); }
-}
+    static void executed(
+            Ticket ticket, Statement statement, List<Action> actions, Rules rules, Outbox out) {
+        if (areKept(out)) {
+            add(ticket, new Executed(List.copyOf(actions), guard(statement, rules)), out);
+        }
+    }
 
-private static Guard guard(Statement statement, Rules rules) {
-if (statement.writes() && rules.writesLock()) { return Guard.WRITE_LOCK;
-} else if (rules.snapshots()) { return Guard.SNAPSHOT;
-} else if (!rules.readsLock()) { return rules.readsDirt() ? Guard.READ_UNCOMMITTED : Guard.READ_COMMITTED;
-} else if (!rules.keepsReadLocks()) { return Guard.SHORT_LOCK; }
-return statement instanceof Statement.ReadAll && !rules.conditionsLock() ? Guard.FOUND_LOCKS : Guard.READ_LOCK;
-}
+    private static Guard guard(Statement statement, Rules rules) {
+        if (statement.writes() && rules.writesLock()) {
+            return Guard.WRITE_LOCK;
+        } else if (rules.snapshots()) {
+            return Guard.SNAPSHOT;
+        } else if (!rules.readsLock()) {
+            return rules.readsDirt() ? Guard.READ_UNCOMMITTED : Guard.READ_COMMITTED;
+        } else if (!rules.keepsReadLocks()) {
+            return Guard.SHORT_LOCK;
+        }
+        return statement instanceof Statement.ReadAll && !rules.conditionsLock()
+                ? Guard.FOUND_LOCKS
+                : Guard.READ_LOCK;
+    }
 
-static void waited(Lock wanted, Locks locks, Outbox out) {
-if (!areKept(out)) { return; }
-List<Ticket> holders = locks.held().stream().filter(wanted::conflicts).map(Lock::owner).distinct().toList();
-Collection<Ticket> blockers = holders.isEmpty() ? locks.blockersOf(wanted.owner()) : holders;
-add(wanted.owner(), new Waited(wanted.target() + (wanted.all() ? "*" : ""), blockers.stream().map(Steps::id).toList(), !holders.isEmpty()), out);
-}
+    static void waited(Lock wanted, Locks locks, Outbox out) {
+        if (!areKept(out)) {
+            return;
+        }
+        List<Ticket> holders = locks.held().stream()
+                .filter(wanted::conflicts)
+                .map(Lock::owner)
+                .distinct()
+                .toList();
+        Collection<Ticket> blockers =
+                holders.isEmpty() ? locks.blockersOf(wanted.owner()) : holders;
+        add(
+                wanted.owner(),
+                new Waited(
+                        wanted.target() + (wanted.all() ? "*" : ""),
+                        blockers.stream().map(Steps::id).toList(),
+                        !holders.isEmpty()),
+                out);
+    }
 
-static void victim(Ticket victim, Locks locks, Outbox out) {
-if (areKept(out)) { add(victim, new Victim(locks.deadlock(victim).stream().map(Steps::id).toList()), out); }
-}
+    static void victim(Ticket victim, Locks locks, Outbox out) {
+        if (areKept(out)) {
+            add(
+                    victim,
+                    new Victim(locks.deadlock(victim).stream().map(Steps::id).toList()),
+                    out);
+        }
+    }
 
-/** A decision to commit, for which participants may wait. */
-static void committed(Ticket ticket, long time, boolean awaited, Rules rules, Outbox out) {
-if (areKept(out)) { add(ticket, new Committed(time, validation(rules), awaited ? decision(rules) : Decision.NOT_NEEDED), out); }
-}
+    /** A decision to commit, for which participants may wait. */
+    static void committed(Ticket ticket, long time, boolean awaited, Rules rules, Outbox out) {
+        if (areKept(out)) {
+            add(
+                    ticket,
+                    new Committed(
+                            time,
+                            validation(rules),
+                            awaited ? decision(rules) : Decision.NOT_NEEDED),
+                    out);
+        }
+    }
 
-private static Decision decision(Rules rules) {
-return rules.replicates() ? Decision.MAJORITY : rules.logsDecisions() ? Decision.LOG : Decision.MEMORY;
-}
+    private static Decision decision(Rules rules) {
+        return rules.replicates()
+                ? Decision.MAJORITY
+                : rules.logsDecisions() ? Decision.LOG : Decision.MEMORY;
+    }
 
-private static Validation validation(Rules rules) {
-if (!rules.snapshots()) { return Validation.ONLY_LOCKS;
-} else if (rules.checksConflicts() && !rules.remembersCommittedReaders()) { return Validation.RUNNING_READERS;
-} else if (rules.checksConflicts() || rules.checksReads()) { return Validation.READS_AND_WRITES; }
-return rules.checksWrites() ? Validation.WRITES : Validation.NONE;
-}
+    private static Validation validation(Rules rules) {
+        if (!rules.snapshots()) {
+            return Validation.ONLY_LOCKS;
+        } else if (rules.checksConflicts() && !rules.remembersCommittedReaders()) {
+            return Validation.RUNNING_READERS;
+        } else if (rules.checksConflicts() || rules.checksReads()) {
+            return Validation.READS_AND_WRITES;
+        }
+        return rules.checksWrites() ? Validation.WRITES : Validation.NONE;
+    }
 
-static void aborted(Running one, Ground ground, Outbox out) {
-add(one.ticket, new Aborted(ground, "", "", List.copyOf(one.awaited)), out);
-}
+    static void aborted(Running one, Ground ground, Outbox out) {
+        add(one.ticket, new Aborted(ground, "", "", List.copyOf(one.awaited)), out);
+    }
 
-/** For the reason of a participant. */
-static void aborted(Running one, Reason why, Outbox out) {
-if (why instanceof Reason.Overtaken first) {
-add(one.ticket, new Aborted(Ground.CHANGED, first.key(), first.by(), List.of()), out);
-} else if (why instanceof Reason.Dangerous dangerous) {
-add(one.ticket, new Aborted(Ground.DANGEROUS, "", dangerous.missed(), List.of()), out);
-} else if (why instanceof Reason.Deadlock) { aborted(one, Ground.DEADLOCK, out);
-} else { aborted(one, why instanceof Reason.Late ? Ground.LOCKED : Ground.FORGOTTEN, out); }
-}
+    /** For the reason of a participant. */
+    static void aborted(Running one, Reason why, Outbox out) {
+        if (why instanceof Reason.Overtaken first) {
+            add(one.ticket, new Aborted(Ground.CHANGED, first.key(), first.by(), List.of()), out);
+        } else if (why instanceof Reason.Dangerous dangerous) {
+            add(one.ticket, new Aborted(Ground.DANGEROUS, "", dangerous.missed(), List.of()), out);
+        } else if (why instanceof Reason.Deadlock) {
+            aborted(one, Ground.DEADLOCK, out);
+        } else {
+            aborted(one, why instanceof Reason.Late ? Ground.LOCKED : Ground.FORGOTTEN, out);
+        }
+    }
 
-/** The timer of a shard may also end between two statements, when no answer is due. */
-static void timedOut(Running one, NodeId self, List<NodeId> remoteOracle, Outbox out) {
-List<NodeId> awaited = one.awaited.isEmpty() && (one.prepares || one.snapshot == Branch.NO_SNAPSHOT) ? remoteOracle : List.copyOf(one.awaited);
-String lock = !one.prepares && awaited.equals(List.of(self)) ? one.program.get(one.next - 1).target() : "";
-add(one.ticket, new Aborted(Ground.TIME_OUT, lock, "", awaited), out);
-}
+    /** The timer of a shard may also end between two statements, when no answer is due. */
+    static void timedOut(Running one, NodeId self, List<NodeId> remoteOracle, Outbox out) {
+        List<NodeId> awaited =
+                one.awaited.isEmpty() && (one.prepares || one.snapshot == Branch.NO_SNAPSHOT)
+                        ? remoteOracle
+                        : List.copyOf(one.awaited);
+        String lock = !one.prepares && awaited.equals(List.of(self))
+                ? one.program.get(one.next - 1).target()
+                : "";
+        add(one.ticket, new Aborted(Ground.TIME_OUT, lock, "", awaited), out);
+    }
 }

@@ -1,7 +1,5 @@
 package dev.anachron.protocol.transactions;
 
-import dev.anachron.spi.internal.TransactionStep;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.protocol.transactions.Locks.Lock;
 import dev.anachron.protocol.transactions.Register.Outcome;
@@ -29,6 +27,7 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Timer;
+import dev.anachron.spi.internal.TransactionStep;
 
 import java.util.List;
 
@@ -79,7 +78,11 @@ final class TransactionsNode implements Node {
 
     /** A majority has accepted an outcome, and all nodes learn it. */
     private void decided(Ticket ticket, Outcome outcome, Outbox out) {
-if (outcome.commits()) { Steps.committed(ticket, outcome.time(), true, participant.rules, out); } else {Steps.add(ticket, new TransactionStep.AbortChosen(), out);}
+        if (outcome.commits()) {
+            Steps.committed(ticket, outcome.time(), true, participant.rules, out);
+        } else {
+            Steps.add(ticket, new TransactionStep.AbortChosen(), out);
+        }
         TransactionMessage decision =
                 outcome.commits() ? new Commit(ticket, outcome.time()) : new Abort(ticket);
         nodes.forEach(node -> send(node, decision, out));

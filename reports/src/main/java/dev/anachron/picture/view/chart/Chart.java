@@ -1,9 +1,9 @@
 package dev.anachron.picture.view.chart;
 
-import java.util.List;
-
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Judged;
+
+import java.util.List;
 
 /** A kind of picture of one variant. */
 public interface Chart extends ChartKind {
@@ -51,8 +51,10 @@ public interface Chart extends ChartKind {
     }
 
     /** The same for a summary in clauses, the most important first. */
-    default Figure.Heading summaryHeading(Judged judged, String content, List<String> clauses, boolean empty) {
+    default Figure.Heading summaryHeading(
+            Judged judged, String content, List<String> clauses, boolean empty) {
         String summary = String.join("; ", clauses);
-        return TitleWords.summary(title(judged), clauses, content + ": " + summary + ".", empty ? summary : "");
+        return TitleWords.summary(
+                title(judged), clauses, content + ": " + summary + ".", empty ? summary : "");
     }
 }

@@ -1,22 +1,21 @@
 package dev.anachron.picture.view.chart;
 
-import java.util.stream.Stream;
+import dev.anachron.base.Digits;
+import dev.anachron.base.Interval;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
+import dev.anachron.check.measure.Outages;
 import dev.anachron.check.measure.WriteOutage;
+import dev.anachron.engine.Run.FaultReport;
+import dev.anachron.history.Operation;
+import dev.anachron.report.Judged;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 
 import java.util.Comparator;
-import dev.anachron.base.Digits;
-import dev.anachron.trace.FaultType;
-import dev.anachron.report.Judged;
 import java.util.List;
-import dev.anachron.base.NodeId;
-import dev.anachron.history.Operation;
 import java.util.Optional;
-import dev.anachron.base.SimTime;
-
-import dev.anachron.base.Interval;
-import dev.anachron.check.measure.Outages;
-import dev.anachron.engine.Run.FaultReport;
-import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
+import java.util.stream.Stream;
 
 /** The longest outage of a run, as the title of a chart over time. */
 public final class OutageTitle {
@@ -43,10 +42,14 @@ public final class OutageTitle {
                 .min()
                 .orElse(0);
         Stream<Outage> whole = Outages.of(judged.dossier()).byClient().entrySet().stream()
-                .flatMap(client -> client.getValue().stream().map(time -> new Outage(client.getKey(), time, false)));
-        Stream<Outage> writes = WriteOutage.longest(judged.dossier()).map(one -> new Outage(one.client(), one.time(), true)).stream();
+                .flatMap(client -> client.getValue().stream()
+                        .map(time -> new Outage(client.getKey(), time, false)));
+        Stream<Outage> writes = WriteOutage.longest(judged.dossier())
+                .map(one -> new Outage(one.client(), one.time(), true))
+                .stream();
         return Stream.concat(whole, writes)
-                .filter(one -> one.time.nanos() >= SHORTEST_NANOS && !isStartUp(one.time, servedNanos))
+                .filter(one ->
+                        one.time.nanos() >= SHORTEST_NANOS && !isStartUp(one.time, servedNanos))
                 // An outage of writes must be much longer to matter more than one of everything.
                 .max(Comparator.comparingLong(one -> one.time.nanos() / (one.onlyWrites ? 2 : 1)))
                 .map(this::text);
@@ -57,24 +60,30 @@ public final class OutageTitle {
         boolean early = time.fromNanos() < servedNanos || time.toNanos() < SimTime.SECOND;
         return early
                 && time.nanos() < judged.run().simulatedNanos() / 4
-                && faults(time).stream().allMatch(fault -> fault.atNanos() == 0 && fault.untilNanos() > time.toNanos());
+                && faults(time).stream()
+                        .allMatch(fault ->
+                                fault.atNanos() == 0 && fault.untilNanos() > time.toNanos());
     }
 
     private String text(Outage outage) {
-        return outage.client + (outage.onlyWrites ? "'s writes" : "") + " got no answer" + (judged.dossier().parts().size() > 1 ? " from one shard" : "")
-                + " for " + Durations.text(outage.time.nanos()) + when(outage.time);
+        return outage.client + (outage.onlyWrites ? "'s writes" : "") + " got no answer"
+                + (judged.dossier().parts().size() > 1 ? " from one shard" : "") + " for "
+                + Durations.text(outage.time.nanos()) + when(outage.time);
     }
 
     private String when(Interval time) {
         long middleNanos = time.fromNanos() + time.nanos() / 2;
         List<FaultReport> faults = faults(time);
         // An outage that mostly outlasts its fault did not happen during it.
-        if (faults.stream().noneMatch(fault -> 4 * time.overlapNanos(fault.atNanos(), fault.untilNanos()) >= 3 * time.nanos())) {
+        if (faults.stream()
+                .noneMatch(fault -> 4 * time.overlapNanos(fault.atNanos(), fault.untilNanos())
+                        >= 3 * time.nanos())) {
             return ", from " + Digits.plain(OverTime.seconds(time.fromNanos()), 2) + " s on";
         }
         List<NodeId> nodes = judged.variant().setup().cluster().nodes();
         List<NodeId> down = judged.dossier().timeline().stops().stream()
-                .filter(stop -> stop.began().change() == Change.CRASHED && stop.contains(middleNanos))
+                .filter(stop ->
+                        stop.began().change() == Change.CRASHED && stop.contains(middleNanos))
                 .map(stop -> stop.began().node())
                 .filter(nodes::contains)
                 .distinct()
@@ -93,7 +102,8 @@ public final class OutageTitle {
 
     private List<FaultReport> faults(Interval time) {
         return judged.run().faults().stream()
-                .filter(fault -> fault.atNanos() < time.toNanos() && fault.untilNanos() >= time.fromNanos())
+                .filter(fault ->
+                        fault.atNanos() < time.toNanos() && fault.untilNanos() >= time.fromNanos())
                 .toList();
     }
 }

@@ -54,7 +54,9 @@ public final class OverTime {
                 .map(fault -> new Figure.Band(
                         seconds(fault.atNanos()),
                         seconds(Math.min(fault.untilNanos(), end)),
-                        fault.label().equals(fault.what()) ? name(fault) : TitleWords.capitalised(name(fault))))
+                        fault.label().equals(fault.what())
+                                ? name(fault)
+                                : TitleWords.capitalised(name(fault))))
                 .toList();
     }
 

@@ -1,12 +1,12 @@
 package dev.anachron.picture.view.chart;
 
-import java.util.ArrayList;
-import java.util.List;
-import dev.anachron.picture.layout.TextWidth;
-
 import dev.anachron.base.Digits;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.layout.TextWidth;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** Shares and lists in the titles of charts. */
 public final class TitleWords {
@@ -34,23 +34,29 @@ public final class TitleWords {
         };
     }
 
-
     /**
      * A heading whose title is a finding. The subtitle has the subject, and the first sentence if that fits; the other
      * sentences become the note. Empty ones are skipped.
      */
-    public static Figure.Heading heading(String subject, String finding, List<String> sentences, String notice) {
+    public static Figure.Heading heading(
+            String subject, String finding, List<String> sentences, String notice) {
         List<String> rest = new ArrayList<>(sentences);
         String subtitle = TextWidth.brief(subject, LONGEST_SUBTITLE);
         if (!rest.isEmpty() && joined(subject, ". ", rest.get(0)).length() <= LONGEST_SUBTITLE) {
             subtitle = joined(subject, ". ", rest.remove(0));
         }
         rest.removeIf(String::isEmpty);
-        return new Figure.Heading(finding, subtitle, finding + ". " + subtitle, notice, new Figure.Note(String.join(" ", rest)));
+        return new Figure.Heading(
+                finding,
+                subtitle,
+                finding + ". " + subtitle,
+                notice,
+                new Figure.Note(String.join(" ", rest)));
     }
 
     /** A heading whose subtitle has as many clauses as fit. If any is left out, the note has them all. */
-    public static Figure.Heading summary(String title, List<String> clauses, String alt, String notice) {
+    public static Figure.Heading summary(
+            String title, List<String> clauses, String alt, String notice) {
         List<String> shown = new ArrayList<>(clauses);
         shown.removeIf(String::isEmpty);
         String whole = String.join("; ", shown);
@@ -60,7 +66,11 @@ public final class TitleWords {
         while (shown.size() > 1 && String.join("; ", shown).length() > LONGEST_SUBTITLE) {
             shown.remove(shown.size() - 1);
         }
-        return new Figure.Heading(title, TextWidth.brief(String.join("; ", shown), LONGEST_SUBTITLE), alt, notice,
+        return new Figure.Heading(
+                title,
+                TextWidth.brief(String.join("; ", shown), LONGEST_SUBTITLE),
+                alt,
+                notice,
                 new Figure.Note("In full: " + whole + "."));
     }
 

@@ -2,139 +2,216 @@ package dev.anachron.picture.view.story;
 
 import dev.anachron.base.Action;
 import dev.anachron.base.Enumerations;
-import dev.anachron.spi.Fact;
-import java.util.List;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.TransactionClaim;
-import dev.anachron.spi.internal.TransactionStep;
-
-import dev.anachron.spi.internal.TransactionStep.Snapshot;
-import dev.anachron.spi.internal.TransactionStep.Executed;
-import dev.anachron.spi.internal.TransactionStep.Compared;
-import dev.anachron.spi.internal.TransactionStep.Slept;
-import dev.anachron.spi.internal.TransactionStep.Waited;
-import dev.anachron.spi.internal.TransactionStep.Victim;
-import dev.anachron.spi.internal.TransactionStep.Prepared;
-import dev.anachron.spi.internal.TransactionStep.Voted;
-import dev.anachron.spi.internal.TransactionStep.Inquired;
-import dev.anachron.spi.internal.TransactionStep.CommitWait;
-import dev.anachron.spi.internal.TransactionStep.Committed;
-import dev.anachron.spi.internal.TransactionStep.Decision;
-import dev.anachron.spi.internal.TransactionStep.Applied;
-import dev.anachron.spi.internal.TransactionStep.CommitIgnored;
-import dev.anachron.spi.internal.TransactionStep.PresumedAbort;
-import dev.anachron.spi.internal.TransactionStep.AbortChosen;
-import dev.anachron.spi.internal.TransactionStep.Abandoned;
-import dev.anachron.spi.internal.TransactionStep.Aborted;
+import dev.anachron.explain.TransactionClaim.Dependency;
+import dev.anachron.explain.TransactionClaim.GaveUp;
 import dev.anachron.explain.TransactionClaim.Named;
-import dev.anachron.explain.TransactionClaim.Took;
 import dev.anachron.explain.TransactionClaim.Reported;
 import dev.anachron.explain.TransactionClaim.Retried;
-import dev.anachron.explain.TransactionClaim.GaveUp;
-import dev.anachron.explain.TransactionClaim.Dependency;
+import dev.anachron.explain.TransactionClaim.Took;
 import dev.anachron.picture.model.Role;
+import dev.anachron.spi.Fact;
+import dev.anachron.spi.internal.TransactionStep;
+import dev.anachron.spi.internal.TransactionStep.Abandoned;
+import dev.anachron.spi.internal.TransactionStep.AbortChosen;
+import dev.anachron.spi.internal.TransactionStep.Aborted;
+import dev.anachron.spi.internal.TransactionStep.Applied;
+import dev.anachron.spi.internal.TransactionStep.CommitIgnored;
+import dev.anachron.spi.internal.TransactionStep.CommitWait;
+import dev.anachron.spi.internal.TransactionStep.Committed;
+import dev.anachron.spi.internal.TransactionStep.Compared;
+import dev.anachron.spi.internal.TransactionStep.Decision;
+import dev.anachron.spi.internal.TransactionStep.Executed;
+import dev.anachron.spi.internal.TransactionStep.Inquired;
+import dev.anachron.spi.internal.TransactionStep.Prepared;
+import dev.anachron.spi.internal.TransactionStep.PresumedAbort;
+import dev.anachron.spi.internal.TransactionStep.Slept;
+import dev.anachron.spi.internal.TransactionStep.Snapshot;
+import dev.anachron.spi.internal.TransactionStep.Victim;
+import dev.anachron.spi.internal.TransactionStep.Voted;
+import dev.anachron.spi.internal.TransactionStep.Waited;
+
+import java.util.List;
 
 /** The short texts of a diagram of transactions. */
 final class CellSentences {
-private CellSentences() {}
+    private CellSentences() {}
 
-/**
- * A step in a few words.
- *
- * @param note the lock or rule behind it; may be empty
- */
-record Cell(String text, String note, Role role) {}
+    /**
+     * A step in a few words.
+     *
+     * @param note the lock or rule behind it; may be empty
+     */
+    record Cell(String text, String note, Role role) {}
 
-static Cell of(TransactionClaim.OfTransaction claim) {
-if (claim instanceof Took took) { return statement(took);
-} else if (claim instanceof Retried retry) { return new Cell("begins again", aborts(retry.aborts()), Role.FAINT);
-} else if (claim instanceof GaveUp end) { return new Cell("client gives up", aborts(end.aborts()), Role.VIOLATION); }
-return new Cell(((Fact.Progress) ((Reported) claim).noted().fact()).what().text(), "", Role.FAINT);
-}
+    static Cell of(TransactionClaim.OfTransaction claim) {
+        if (claim instanceof Took took) {
+            return statement(took);
+        } else if (claim instanceof Retried retry) {
+            return new Cell("begins again", aborts(retry.aborts()), Role.FAINT);
+        } else if (claim instanceof GaveUp end) {
+            return new Cell("client gives up", aborts(end.aborts()), Role.VIOLATION);
+        }
+        return new Cell(
+                ((Fact.Progress) ((Reported) claim).noted().fact()).what().text(), "", Role.FAINT);
+    }
 
-private static String aborts(long count) { return count > 1 ? "after " + count + " aborts" : ""; }
+    private static String aborts(long count) {
+        return count > 1 ? "after " + count + " aborts" : "";
+    }
 
-private static Cell statement(Took took) {
-TransactionStep step = took.step();
-if (step instanceof Executed done) { return executed(done);
-} else if (step instanceof Snapshot snapshot) {
-return new Cell("snapshot", switch (snapshot.source()) {
-case ORACLE -> "";
-case CLOCK -> "stamped " + SimTime.moment(Math.max(0, snapshot.time())) + " by " + took.entry().node();
-case PARTICIPANT -> "of " + took.entry().node() + " alone";
-}, Role.FAINT);
-} else if (step instanceof Compared test) {
-return new Cell("sum " + test.sum() + (test.condition().least() ? " ≥ " : " ≤ ") + test.condition().bound() + "?", test.condition().allows(test.sum()) ? "yes" : "no, skips the rest", Role.FAINT);
-} else if (step instanceof Slept sleep) { return new Cell("wait " + SimTime.length(sleep.nanos()), "its own statement", Role.FAINT);
-} else if (step instanceof Waited wait) { return new Cell("waits for " + wait.target(), (wait.held() ? "locked by " : "behind ") + others(took), Role.INDETERMINATE);
-} else if (step instanceof Victim) { return new Cell("aborted", "victim of the deadlock", Role.VIOLATION);
-} else if (step instanceof Aborted abort) {
-return new Cell("aborted", switch (abort.ground()) {
-case DEADLOCK -> "deadlock";
-case CHANGED -> others(took) + " changed " + abort.key() + " first";
-case DANGEROUS -> "missed a write of " + others(took);
-case LOCKED -> "an object was locked";
-case TIME_OUT -> "time-out";
-case FORGOTTEN -> "a participant lost its part";
-case MAJORITY -> "by a majority";
-case GIVEN_UP -> "client gave up";
-}, Role.VIOLATION);
-}
-return commit(step);
-}
+    private static Cell statement(Took took) {
+        TransactionStep step = took.step();
+        if (step instanceof Executed done) {
+            return executed(done);
+        } else if (step instanceof Snapshot snapshot) {
+            return new Cell(
+                    "snapshot",
+                    switch (snapshot.source()) {
+                        case ORACLE -> "";
+                        case CLOCK ->
+                            "stamped " + SimTime.moment(Math.max(0, snapshot.time())) + " by "
+                                    + took.entry().node();
+                        case PARTICIPANT -> "of " + took.entry().node() + " alone";
+                    },
+                    Role.FAINT);
+        } else if (step instanceof Compared test) {
+            return new Cell(
+                    "sum " + test.sum() + (test.condition().least() ? " ≥ " : " ≤ ")
+                            + test.condition().bound() + "?",
+                    test.condition().allows(test.sum()) ? "yes" : "no, skips the rest",
+                    Role.FAINT);
+        } else if (step instanceof Slept sleep) {
+            return new Cell(
+                    "wait " + SimTime.length(sleep.nanos()), "its own statement", Role.FAINT);
+        } else if (step instanceof Waited wait) {
+            return new Cell(
+                    "waits for " + wait.target(),
+                    (wait.held() ? "locked by " : "behind ") + others(took),
+                    Role.INDETERMINATE);
+        } else if (step instanceof Victim) {
+            return new Cell("aborted", "victim of the deadlock", Role.VIOLATION);
+        } else if (step instanceof Aborted abort) {
+            return new Cell(
+                    "aborted",
+                    switch (abort.ground()) {
+                        case DEADLOCK -> "deadlock";
+                        case CHANGED -> others(took) + " changed " + abort.key() + " first";
+                        case DANGEROUS -> "missed a write of " + others(took);
+                        case LOCKED -> "an object was locked";
+                        case TIME_OUT -> "time-out";
+                        case FORGOTTEN -> "a participant lost its part";
+                        case MAJORITY -> "by a majority";
+                        case GIVEN_UP -> "client gave up";
+                    },
+                    Role.VIOLATION);
+        }
+        return commit(step);
+    }
 
-private static Cell commit(TransactionStep step) {
-if (step instanceof Committed commit) {
-return commit.decision() == Decision.MEMORY ? new Cell("commit", "decision not logged", Role.VIOLATION) : new Cell("commit", commit.decision() == Decision.MAJORITY ? "decided by a majority" : "", Role.FAINT);
-} else if (step instanceof Prepared) { return new Cell("prepare?", "coordinator asks for votes", Role.FAINT);
-} else if (step instanceof Voted vote) { return new Cell("votes yes", vote.logged() ? "keeps its locks" : "vote not logged", vote.logged() ? Role.FAINT : Role.VIOLATION);
-} else if (step instanceof Inquired asked) { return new Cell("in doubt", asked.ofMajority() ? "asks the other nodes" : "asks the coordinator", Role.INDETERMINATE);
-} else if (step instanceof CommitWait wait) { return new Cell("commit wait", SimTime.length(wait.nanos()), Role.INDETERMINATE);
-} else if (step instanceof Applied applied) { return new Cell("applied", values(applied.writes()), Role.WRITE);
-} else if (step instanceof CommitIgnored) { return new Cell("not applied", "no record of it", Role.VIOLATION);
-} else if (step instanceof PresumedAbort) { return new Cell("abort", "no decision on record", Role.VIOLATION);
-} else if (step instanceof AbortChosen) { return new Cell("abort", "decided by a majority", Role.VIOLATION); }
-return new Cell("rolled back", step instanceof Abandoned ? "coordinator silent" : "unlocks", Role.FAINT);
-}
+    private static Cell commit(TransactionStep step) {
+        if (step instanceof Committed commit) {
+            return commit.decision() == Decision.MEMORY
+                    ? new Cell("commit", "decision not logged", Role.VIOLATION)
+                    : new Cell(
+                            "commit",
+                            commit.decision() == Decision.MAJORITY ? "decided by a majority" : "",
+                            Role.FAINT);
+        } else if (step instanceof Prepared) {
+            return new Cell("prepare?", "coordinator asks for votes", Role.FAINT);
+        } else if (step instanceof Voted vote) {
+            return new Cell(
+                    "votes yes",
+                    vote.logged() ? "keeps its locks" : "vote not logged",
+                    vote.logged() ? Role.FAINT : Role.VIOLATION);
+        } else if (step instanceof Inquired asked) {
+            return new Cell(
+                    "in doubt",
+                    asked.ofMajority() ? "asks the other nodes" : "asks the coordinator",
+                    Role.INDETERMINATE);
+        } else if (step instanceof CommitWait wait) {
+            return new Cell("commit wait", SimTime.length(wait.nanos()), Role.INDETERMINATE);
+        } else if (step instanceof Applied applied) {
+            return new Cell("applied", values(applied.writes()), Role.WRITE);
+        } else if (step instanceof CommitIgnored) {
+            return new Cell("not applied", "no record of it", Role.VIOLATION);
+        } else if (step instanceof PresumedAbort) {
+            return new Cell("abort", "no decision on record", Role.VIOLATION);
+        } else if (step instanceof AbortChosen) {
+            return new Cell("abort", "decided by a majority", Role.VIOLATION);
+        }
+        return new Cell(
+                "rolled back",
+                step instanceof Abandoned ? "coordinator silent" : "unlocks",
+                Role.FAINT);
+    }
 
-private static Cell executed(Executed done) {
-List<Action> actions = done.actions();
-Action first = actions.get(0);
-Action last = actions.get(actions.size() - 1);
-String value = Action.brief(last.value());
-String text = switch (last.kind()) {
-case READ -> "read " + last.key() + " → " + value;
-case LOOKED, FOUND -> "read " + first.key() + " → " + (actions.size() == 1 ? "none" : values(actions.subList(1, actions.size())));
-case WRITE -> actions.size() == 1 ? "write " + last.key() + " = " + value : "update " + last.key() + ": " + Action.brief(first.value()) + " → " + value;
-case APPEND -> "append " + value + " to " + last.key();
-};
-return new Cell(text, switch (done.guard()) {
-case READ_UNCOMMITTED, READ_COMMITTED -> "no lock";
-case SNAPSHOT -> last.kind().writes() ? "no lock" : "from snapshot";
-case SHORT_LOCK -> "unlocks at once";
-case FOUND_LOCKS -> "locks only those found";
-case READ_LOCK -> "read lock";
-case WRITE_LOCK -> "write lock";
-}, last.kind().writes() ? Role.WRITE : Role.READ);
-}
+    private static Cell executed(Executed done) {
+        List<Action> actions = done.actions();
+        Action first = actions.get(0);
+        Action last = actions.get(actions.size() - 1);
+        String value = Action.brief(last.value());
+        String text = switch (last.kind()) {
+            case READ -> "read " + last.key() + " → " + value;
+            case LOOKED, FOUND ->
+                "read " + first.key() + " → "
+                        + (actions.size() == 1
+                                ? "none"
+                                : values(actions.subList(1, actions.size())));
+            case WRITE ->
+                actions.size() == 1
+                        ? "write " + last.key() + " = " + value
+                        : "update " + last.key() + ": " + Action.brief(first.value()) + " → "
+                                + value;
+            case APPEND -> "append " + value + " to " + last.key();
+        };
+        return new Cell(
+                text,
+                switch (done.guard()) {
+                    case READ_UNCOMMITTED, READ_COMMITTED -> "no lock";
+                    case SNAPSHOT -> last.kind().writes() ? "no lock" : "from snapshot";
+                    case SHORT_LOCK -> "unlocks at once";
+                    case FOUND_LOCKS -> "locks only those found";
+                    case READ_LOCK -> "read lock";
+                    case WRITE_LOCK -> "write lock";
+                },
+                last.kind().writes() ? Role.WRITE : Role.READ);
+    }
 
-/** Why the arrow's first transaction has to come before its second. */
-static String of(Dependency edge) {
-String from = edge.from().who().name();
-String to = edge.to().who().name();
-return switch (edge.kind()) {
-case SEEN -> to + " saw " + from + "'s " + values(edge.from().entry().write().stream().toList());
-case OVERWRITTEN -> to + " wrote " + key(edge.from()) + " after " + from;
-case MISSED -> from + " missed " + to + "'s " + values(edge.to().entry().write().stream().toList());
-case EARLIER -> from + " ended before " + to + " began";
-};
-}
+    /** Why the arrow's first transaction has to come before its second. */
+    static String of(Dependency edge) {
+        String from = edge.from().who().name();
+        String to = edge.to().who().name();
+        return switch (edge.kind()) {
+            case SEEN ->
+                to + " saw " + from + "'s "
+                        + values(edge.from().entry().write().stream().toList());
+            case OVERWRITTEN -> to + " wrote " + key(edge.from()) + " after " + from;
+            case MISSED ->
+                from + " missed " + to + "'s "
+                        + values(edge.to().entry().write().stream().toList());
+            case EARLIER -> from + " ended before " + to + " began";
+        };
+    }
 
-static String waiting(Took wait) { return wait.who().name() + " waits for " + ((Waited) wait.step()).target() + " at " + wait.entry().node(); }
+    static String waiting(Took wait) {
+        return wait.who().name() + " waits for " + ((Waited) wait.step()).target() + " at "
+                + wait.entry().node();
+    }
 
-private static String key(Took write) { return write.entry().write().orElseThrow().key(); }
+    private static String key(Took write) {
+        return write.entry().write().orElseThrow().key();
+    }
 
-private static String values(List<Action> actions) { return Enumerations.first(2, actions.stream().map(one -> one.assignment().text()).toList()); }
+    private static String values(List<Action> actions) {
+        return Enumerations.first(
+                2, actions.stream().map(one -> one.assignment().text()).toList());
+    }
 
-private static String others(Took took) { return took.others().isEmpty() ? "another" : Enumerations.first(3, took.others().stream().map(Named::name).toList()); }
+    private static String others(Took took) {
+        return took.others().isEmpty()
+                ? "another"
+                : Enumerations.first(3, took.others().stream().map(Named::name).toList());
+    }
 }

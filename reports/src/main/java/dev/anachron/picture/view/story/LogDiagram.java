@@ -1,24 +1,24 @@
 package dev.anachron.picture.view.story;
 
-import java.util.stream.Collectors;
-import dev.anachron.report.Judged;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import java.util.Optional;
 import dev.anachron.base.SimTime;
-import java.util.stream.Stream;
-import dev.anachron.picture.layout.TextWidth;
-
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
-import dev.anachron.picture.model.Role;
-import dev.anachron.picture.model.Box;
-import dev.anachron.picture.model.Pen;
-import dev.anachron.picture.model.Style;
-import dev.anachron.picture.model.Anchor;
-import dev.anachron.picture.model.Lettering;
-import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Style;
+import dev.anachron.report.Judged;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The logs of the nodes at the deciding moments, as in figure 8 of the Raft paper; likewise accepted values and votes. */
 final class LogDiagram {
@@ -55,7 +55,8 @@ final class LogDiagram {
         for (int i = 0; i < first.columns().size(); i++) {
             edges[i + 1] = edges[i] + width(i);
         }
-        double excess = edges[edges.length - 1] + LINE + widest(rows().map(LogTable.Row::state)) - panel;
+        double excess =
+                edges[edges.length - 1] + LINE + widest(rows().map(LogTable.Row::state)) - panel;
         for (int i = first.subject() + 1; i < edges.length; i++) {
             edges[i] -= Math.max(0, Math.min(excess, width(first.subject()) - 3 * LINE));
         }
@@ -65,9 +66,13 @@ final class LogDiagram {
     static Optional<StoryDiagram> of(Judged judged, List<Claim> claims) {
         Claims story = new Claims(claims);
         List<Claim> moments = LogMoments.of(story);
-        List<NodeId> actors = moments.stream().flatMap(step -> LogMoments.actors(step).stream()).toList();
+        List<NodeId> actors = moments.stream()
+                .flatMap(step -> LogMoments.actors(step).stream())
+                .toList();
         return judged.dossier().parts().stream()
-                .filter(part -> !actors.isEmpty() && part.shard().nodes().containsAll(actors) && part.shard().nodes().size() <= NODES_AT_MOST)
+                .filter(part -> !actors.isEmpty()
+                        && part.shard().nodes().containsAll(actors)
+                        && part.shard().nodes().size() <= NODES_AT_MOST)
                 .findFirst()
                 .flatMap(part -> of(new LogTables(part, story, moments)));
     }
@@ -77,8 +82,11 @@ final class LogDiagram {
         if (tables.isEmpty()) {
             return Optional.empty();
         }
-        double panel = Math.min(PANEL_AT_MOST, (StoryDiagram.WIDE - 2 * MARGIN + GAP) / tables.size() - GAP);
-        return Optional.of(new StoryDiagram(new LogDiagram(tables, panel).wide(found.legend()), new LogDiagram(tables, StoryDiagram.NARROW - 2 * MARGIN).narrow(found.legend())));
+        double panel = Math.min(
+                PANEL_AT_MOST, (StoryDiagram.WIDE - 2 * MARGIN + GAP) / tables.size() - GAP);
+        return Optional.of(new StoryDiagram(
+                new LogDiagram(tables, panel).wide(found.legend()),
+                new LogDiagram(tables, StoryDiagram.NARROW - 2 * MARGIN).narrow(found.legend())));
     }
 
     private Stream<LogTable.Row> rows() {
@@ -90,12 +98,19 @@ final class LogDiagram {
     }
 
     private double width(int column) {
-        Stream<String> cells = rows().flatMap(row -> row.cells().stream()).filter(cell -> cell.column() == column).map(LogTable.Cell::text);
-        return PADDING + Math.max(LINE, widest(Stream.concat(Stream.of(tables.get(0).columns().get(column)), cells)));
+        Stream<String> cells = rows().flatMap(row -> row.cells().stream())
+                .filter(cell -> cell.column() == column)
+                .map(LogTable.Cell::text);
+        return PADDING
+                + Math.max(
+                        LINE,
+                        widest(Stream.concat(
+                                Stream.of(tables.get(0).columns().get(column)), cells)));
     }
 
     private Drawing wide(String legend) {
-        int faultLines = tables.stream().mapToInt(table -> faults(table).size()).max().orElse(0);
+        int faultLines =
+                tables.stream().mapToInt(table -> faults(table).size()).max().orElse(0);
         double bottom = 0;
         for (int i = 0; i < tables.size(); i++) {
             bottom = Math.max(bottom, draw(i, MARGIN + i * (panel + GAP), 0, faultLines));
@@ -112,22 +127,42 @@ final class LogDiagram {
     }
 
     private Drawing drawing(String classes, double width, double top, String legend) {
-        double bottom = write(TextWidth.lines(legend, MUTED, width - 2 * MARGIN, CAPTION_LINES), MUTED, MARGIN, top);
-        String description = tables.stream().map(table -> " At " + SimTime.moment(table.atNanos()) + ": " + table.caption()).collect(Collectors.joining());
-        return canvas.drawing(new Style.Classes(classes), width, bottom + PADDING, "", legend + description);
+        double bottom = write(
+                TextWidth.lines(legend, MUTED, width - 2 * MARGIN, CAPTION_LINES),
+                MUTED,
+                MARGIN,
+                top);
+        String description = tables.stream()
+                .map(table -> " At " + SimTime.moment(table.atNanos()) + ": " + table.caption())
+                .collect(Collectors.joining());
+        return canvas.drawing(
+                new Style.Classes(classes), width, bottom + PADDING, "", legend + description);
     }
 
     private List<String> faults(LogTable table) {
-        return TextWidth.lines(table.faults().isEmpty() ? "" : "Before: " + table.faults(), PLAIN, panel - PADDING, 2);
+        return TextWidth.lines(
+                table.faults().isEmpty() ? "" : "Before: " + table.faults(),
+                PLAIN,
+                panel - PADDING,
+                2);
     }
 
     /** Draws one panel, and returns its bottom. */
     private double draw(int number, double x, double top, int faultLines) {
         LogTable table = tables.get(number);
-        double y = write(List.of("(" + (char) ('a' + number) + ") " + SimTime.moment(table.atNanos())), BOLD, x, top) + MARGIN;
+        double y = write(
+                        List.of("(" + (char) ('a' + number) + ") "
+                                + SimTime.moment(table.atNanos())),
+                        BOLD,
+                        x,
+                        top)
+                + MARGIN;
         List<String> faults = faults(table);
         if (!faults.isEmpty()) {
-            canvas.box(new Style.Paint(Role.FAULT, Pen.PALE), new Box(x, y + 3, panel, faults.size() * LINE + 2), table.faults());
+            canvas.box(
+                    new Style.Paint(Role.FAULT, Pen.PALE),
+                    new Box(x, y + 3, panel, faults.size() * LINE + 2),
+                    table.faults());
             write(faults, PLAIN, x + MARGIN, y);
         }
         y += (faultLines + 1) * LINE + MARGIN;
@@ -139,7 +174,11 @@ final class LogDiagram {
             draw(row, x, y);
             y += rowHeight;
         }
-        return write(TextWidth.lines(table.caption(), PLAIN, panel, CAPTION_LINES), table.wrong() ? WRONG : PLAIN, x, y + 2);
+        return write(
+                TextWidth.lines(table.caption(), PLAIN, panel, CAPTION_LINES),
+                table.wrong() ? WRONG : PLAIN,
+                x,
+                y + 2);
     }
 
     private void draw(LogTable.Row row, double x, double top) {
@@ -153,7 +192,12 @@ final class LogDiagram {
         for (LogTable.Cell cell : row.cells()) {
             Box box = box(cell.column(), x, top);
             canvas.box(new Style.Paint(cell.colour(), Pen.PALE), box, cell.text());
-            canvas.box(cell.settled() ? new Style.Paint(Role.MARK, Pen.OUTLINE) : new Style.Paint(cell.colour(), Pen.THIN), box, "");
+            canvas.box(
+                    cell.settled()
+                            ? new Style.Paint(Role.MARK, Pen.OUTLINE)
+                            : new Style.Paint(cell.colour(), Pen.THIN),
+                    box,
+                    "");
             centre(cell.text(), PLAIN, cell.column(), x, base);
         }
         double end = edges[edges.length - 1];
@@ -166,12 +210,21 @@ final class LogDiagram {
     }
 
     private Box box(int column, double x, double top) {
-        return new Box(x + edges[column] + 1.5, top + 2, edges[column + 1] - edges[column] - 3, rowHeight - 4);
+        return new Box(
+                x + edges[column] + 1.5,
+                top + 2,
+                edges[column + 1] - edges[column] - 3,
+                rowHeight - 4);
     }
 
     private void centre(String text, Lettering look, int column, double x, double base) {
         if (!text.isEmpty()) {
-            canvas.text(look, Anchor.MIDDLE, x + (edges[column] + edges[column + 1]) / 2, base, TextWidth.cut(text, look, edges[column + 1] - edges[column] - MARGIN));
+            canvas.text(
+                    look,
+                    Anchor.MIDDLE,
+                    x + (edges[column] + edges[column + 1]) / 2,
+                    base,
+                    TextWidth.cut(text, look, edges[column + 1] - edges[column] - MARGIN));
         }
     }
 

@@ -1,33 +1,32 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Version;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
 import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.ConsensusClaim.Committed;
+import dev.anachron.explain.ConsensusClaim.Decision;
+import dev.anachron.explain.ConsensusClaim.Disagreed;
+import dev.anachron.explain.ConsensusClaim.Forgot;
+import dev.anachron.explain.ConsensusClaim.Kept;
+import dev.anachron.explain.ConsensusClaim.Members;
+import dev.anachron.explain.ConsensusClaim.Proposed;
+import dev.anachron.explain.ConsensusClaim.Removed;
+import dev.anachron.explain.ConsensusClaim.Reported;
+import dev.anachron.explain.ConsensusClaim.SameBallot;
+import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
+import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.explain.Contents;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Step;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.Comparator;
 import java.util.List;
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
 import java.util.Optional;
-import dev.anachron.base.Version;
-
-import dev.anachron.explain.ConsensusClaim.VotedTwice;
-import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
-import dev.anachron.explain.ConsensusClaim.Committed;
-import dev.anachron.explain.ConsensusClaim.Members;
-import dev.anachron.explain.ConsensusClaim.Forgot;
-import dev.anachron.explain.ConsensusClaim.Removed;
-import dev.anachron.explain.ConsensusClaim.Kept;
-import dev.anachron.explain.ConsensusClaim.Proposed;
-import dev.anachron.explain.ConsensusClaim.Reported;
-import dev.anachron.explain.ConsensusClaim.SameBallot;
-import dev.anachron.explain.ConsensusClaim.Disagreed;
-import dev.anachron.explain.ConsensusClaim.Decision;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Claims;
-import dev.anachron.explain.Contents;
-import dev.anachron.spi.Fact;
 
 /** Chooses the steps of a story at which a picture shows all nodes. */
 final class LogMoments {
@@ -38,37 +37,53 @@ final class LogMoments {
 
     /** In the order of the story; empty if it is not about logs, ballots or votes. */
     static List<Claim> of(Claims story) {
-        boolean decided = story.all(Decision.class).anyMatch(one -> !(one.noted().fact() instanceof Fact.Served));
-        if (!decided && !story.has(Disagreed.class) ) {
+        boolean decided = story.all(Decision.class)
+                .anyMatch(one -> !(one.noted().fact() instanceof Fact.Served));
+        if (!decided && !story.has(Disagreed.class)) {
             return List.of();
         }
         List<Claim> best = story.list().stream()
                 .filter(step -> rank(step, story) < NOT_SHOWN)
                 .sorted(Comparator.comparingInt(step -> rank(step, story)))
-                .limit(AT_MOST).toList();
+                .limit(AT_MOST)
+                .toList();
         return story.list().stream().filter(best::contains).toList();
     }
 
     /** The wrong step comes first, then the decisions around it, then how it began and ended. */
     private static int rank(Claim step, Claims story) {
         if (step instanceof Members) {
- return 1;
+            return 1;
         } else if (step instanceof Proposed) {
             return story.has(SameBallot.class) ? 2 : 1;
-        } else if (step instanceof Decision || step instanceof Reported || step instanceof Copy.ElectedWithout) {
+        } else if (step instanceof Decision
+                || step instanceof Reported
+                || step instanceof Copy.ElectedWithout) {
             return 0;
         } else if (step instanceof Copy.Made) {
             return story.has(Forgot.class) ? NOT_SHOWN : 2;
         } else if (step instanceof Copy.Gone || step instanceof Copy.InPlace) {
-            return step instanceof Copy.InPlace || story.first(Copy.Gone.class).equals(Optional.of(step)) ? 3 : NOT_SHOWN;
+            return step instanceof Copy.InPlace
+                            || story.first(Copy.Gone.class).equals(Optional.of(step))
+                    ? 3
+                    : NOT_SHOWN;
         } else if (step instanceof Path.Messages) {
             return story.first(Path.Messages.class).equals(Optional.of(step)) ? 4 : NOT_SHOWN;
         }
-        return step instanceof Step.Stated stated ? (stated.noted().fact() instanceof Fact.Role ? roleRank(stated, story) : 2) : NOT_SHOWN;
+        return step instanceof Step.Stated stated
+                ? (stated.noted().fact() instanceof Fact.Role ? roleRank(stated, story) : 2)
+                : NOT_SHOWN;
     }
 
     private static int roleRank(Step.Stated role, Claims story) {
-        return story.has(VotedTwice.class) || story.has(SameBallot.class) || story.all(Kept.class).anyMatch(kept -> kept.message().from().equals(role.noted().node())) ? 5 : NOT_SHOWN;
+        return story.has(VotedTwice.class)
+                        || story.has(SameBallot.class)
+                        || story.all(Kept.class)
+                                .anyMatch(kept -> kept.message()
+                                        .from()
+                                        .equals(role.noted().node()))
+                ? 5
+                : NOT_SHOWN;
     }
 
     /** The fact that a step is about. */
@@ -92,7 +107,9 @@ final class LogMoments {
         } else if (step instanceof Copy.ElectedWithout without) {
             return List.of(without.node());
         }
-        return step instanceof Copy.Gone gone ? gone.nodes() : fact(step).stream().map(Noted::node).toList();
+        return step instanceof Copy.Gone gone
+                ? gone.nodes()
+                : fact(step).stream().map(Noted::node).toList();
     }
 
     /** The index or instance that a step is about; 0 for none. */
@@ -108,21 +125,30 @@ final class LogMoments {
         } else if (step instanceof Copy.ElectedWithout without) {
             return without.change().version().position();
         }
-        return fact(step).map(Noted::fact)
-                .flatMap(fact -> fact instanceof Fact.Snapshot snapshot ? Optional.of(snapshot.last()) : Optional.ofNullable(Contents.entry(fact)).map(Fact.Append::entry))
-                .map(Version::position).orElse(0L);
+        return fact(step)
+                .map(Noted::fact)
+                .flatMap(fact -> fact instanceof Fact.Snapshot snapshot
+                        ? Optional.of(snapshot.last())
+                        : Optional.ofNullable(Contents.entry(fact)).map(Fact.Append::entry))
+                .map(Version::position)
+                .orElse(0L);
     }
-
 
     /** Whether a step is wrong by itself, and not only the result of another one. */
     static boolean isMistake(Claim step, Claims story) {
         if (step instanceof Committed commit) {
-            return commit.old() && story.all(Decision.class).allMatch(one -> one instanceof Committed || one instanceof ConsensusClaim.Elected);
+            return commit.old()
+                    && story.all(Decision.class)
+                            .allMatch(one -> one instanceof Committed
+                                    || one instanceof ConsensusClaim.Elected);
         } else if (step instanceof Proposed) {
             return story.all(Reported.class).anyMatch(Reported::listed);
         } else if (step instanceof Forgot forgot) {
             return !forgot.saved();
         }
-        return step instanceof Decision && !(step instanceof ConsensusClaim.Elected || step instanceof ConsensusClaim.Quorum || step instanceof Members);
+        return step instanceof Decision
+                && !(step instanceof ConsensusClaim.Elected
+                        || step instanceof ConsensusClaim.Quorum
+                        || step instanceof Members);
     }
 }

@@ -1,8 +1,8 @@
 package dev.anachron.picture.view.story;
 
-import java.util.List;
-
 import dev.anachron.picture.model.Role;
+
+import java.util.List;
 
 /**
  * All nodes at one step of a story.
@@ -12,7 +12,14 @@ import dev.anachron.picture.model.Role;
  * @param subject the column that the story is about
  * @param wrong whether the step is the mistake
  */
-record LogTable(long atNanos, String faults, List<String> columns, int subject, List<Row> rows, String caption, boolean wrong) {
+record LogTable(
+        long atNanos,
+        String faults,
+        List<String> columns,
+        int subject,
+        List<Row> rows,
+        String caption,
+        boolean wrong) {
     /**
      * One node.
      *

@@ -1,46 +1,45 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.explain.ConsensusClaim;
-
-import java.util.ArrayList;
-import dev.anachron.trace.ClusterTimeline;
-import java.util.stream.Collectors;
 import dev.anachron.base.Command;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.Described;
-import dev.anachron.check.Dossier;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-import dev.anachron.trace.ReplicaState;
-import dev.anachron.spi.RoleKind;
-import dev.anachron.trace.RoleSpan;
-import dev.anachron.check.invariant.Roles;
 import dev.anachron.base.SimTime;
-import dev.anachron.trace.Span;
-import java.util.stream.Stream;
 import dev.anachron.base.Version;
-
-import dev.anachron.explain.ConsensusClaim.Elected;
-import dev.anachron.explain.ConsensusClaim.VotedTwice;
-import dev.anachron.explain.ConsensusClaim.Miscounted;
-import dev.anachron.explain.ConsensusClaim.Committed;
-import dev.anachron.explain.ConsensusClaim.Forgot;
-import dev.anachron.explain.ConsensusClaim.Proposed;
-import dev.anachron.explain.ConsensusClaim.Reported;
-import dev.anachron.explain.ConsensusClaim.BrokePromise;
-import dev.anachron.explain.ConsensusClaim.Decision;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.Copy;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.ConsensusClaim.BrokePromise;
+import dev.anachron.explain.ConsensusClaim.Committed;
+import dev.anachron.explain.ConsensusClaim.Decision;
+import dev.anachron.explain.ConsensusClaim.Elected;
+import dev.anachron.explain.ConsensusClaim.Forgot;
+import dev.anachron.explain.ConsensusClaim.Miscounted;
+import dev.anachron.explain.ConsensusClaim.Proposed;
+import dev.anachron.explain.ConsensusClaim.Reported;
+import dev.anachron.explain.ConsensusClaim.VotedTwice;
 import dev.anachron.explain.Contents;
+import dev.anachron.explain.Copy;
 import dev.anachron.explain.Narrator;
+import dev.anachron.explain.Step;
 import dev.anachron.picture.model.Role;
 import dev.anachron.spi.Fact;
+import dev.anachron.spi.RoleKind;
+import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.ReplicaState;
+import dev.anachron.trace.RoleSpan;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Looks up what each node had at the steps of a story: its entries, its accepted value, or its votes. */
 final class LogTables {
@@ -73,16 +72,29 @@ final class LogTables {
         this.moments = moments;
         this.narrator = new Narrator(part);
         this.ballots = part.trace().events().hasNoted(Fact.Accepted.class);
-        this.era = ballots && part.timeline().roles().isEmpty() ? "ballot" : Roles.era(part.trace());
-        this.position = Stream.concat(story.all(Committed.class), Stream.concat(moments.stream().filter(Decision.class::isInstance), moments.stream()))
-                .map(LogMoments::position).filter(one -> one > 0).findFirst().orElse(0L);
+        this.era =
+                ballots && part.timeline().roles().isEmpty() ? "ballot" : Roles.era(part.trace());
+        this.position = Stream.concat(
+                        story.all(Committed.class),
+                        Stream.concat(
+                                moments.stream().filter(Decision.class::isInstance),
+                                moments.stream()))
+                .map(LogMoments::position)
+                .filter(one -> one > 0)
+                .findFirst()
+                .orElse(0L);
         this.election = story.all(Decision.class)
-                .filter(one -> one instanceof VotedTwice || (one instanceof Elected elected && elected.lacked() == null))
-                .findFirst().map(one -> epoch(one.noted())).orElse(-1L);
+                .filter(one -> one instanceof VotedTwice
+                        || (one instanceof Elected elected && elected.lacked() == null))
+                .findFirst()
+                .map(one -> epoch(one.noted()))
+                .orElse(-1L);
     }
 
     private static long epoch(Noted noted) {
-        return noted.fact() instanceof Fact.Role role ? role.epoch() : noted.fact() instanceof Fact.Voted vote ? vote.epoch() : -1;
+        return noted.fact() instanceof Fact.Role role
+                ? role.epoch()
+                : noted.fact() instanceof Fact.Voted vote ? vote.epoch() : -1;
     }
 
     String legend() {
@@ -90,8 +102,11 @@ final class LogTables {
             return "Each row shows the votes of a node in " + era + " " + election + ".";
         }
         return ballots
-                ? "Each row shows the " + era + " and the value that a node accepted last. A thick frame: it has decided that value."
-                : "Each row is a log, with the index above it. Each entry shows the " + era + " in which it was made: 5@2 is index 5, " + era + " 2. A thick frame: the node takes that index for committed.";
+                ? "Each row shows the " + era
+                        + " and the value that a node accepted last. A thick frame: it has decided that value."
+                : "Each row is a log, with the index above it. Each entry shows the " + era
+                        + " in which it was made: 5@2 is index 5, " + era
+                        + " 2. A thick frame: the node takes that index for committed.";
     }
 
     /** Empty if the steps concern neither a position nor an election. */
@@ -101,7 +116,14 @@ final class LogTables {
         int told = 0;
         for (Claim step : position > 0 || election >= 0 ? moments : List.<Claim>of()) {
             int index = story.list().indexOf(step);
-            tables.add(new LogTable(step.atNanos(), faults(story.list().subList(told, index)), columns(), isOfLogs() ? (int) (position - first()) : 0, rows(step), narrator.sentence(step).text(), LogMoments.isMistake(step, story)));
+            tables.add(new LogTable(
+                    step.atNanos(),
+                    faults(story.list().subList(told, index)),
+                    columns(),
+                    isOfLogs() ? (int) (position - first()) : 0,
+                    rows(step),
+                    narrator.sentence(step).text(),
+                    LogMoments.isMistake(step, story)));
             told = index;
         }
         return tables;
@@ -123,52 +145,101 @@ final class LogTables {
         if (!isOfLogs()) {
             return election >= 0 ? List.of("vote", "") : List.of("instance " + position);
         }
-        return IntStream.rangeClosed(0, (int) (last() - first())).mapToObj(column -> Long.toString(first() + column)).toList();
+        return IntStream.rangeClosed(0, (int) (last() - first()))
+                .mapToObj(column -> Long.toString(first() + column))
+                .toList();
     }
 
     private String faults(List<Claim> steps) {
-        return part.timeline().faults().stream().map(Span::began)
-                .filter(strike -> steps.stream().anyMatch(step -> step instanceof Step.Fault fault ? fault.event().equals(strike)
-                        : step instanceof Step.Processes some && some.fault() == strike.fault() && some.atNanos() == strike.atNanos()))
-                .map(strike -> strike.description().label()).distinct().collect(Collectors.joining("; "));
+        return part.timeline().faults().stream()
+                .map(Span::began)
+                .filter(strike -> steps.stream()
+                        .anyMatch(step -> step instanceof Step.Fault fault
+                                ? fault.event().equals(strike)
+                                : step instanceof Step.Processes some
+                                        && some.fault() == strike.fault()
+                                        && some.atNanos() == strike.atNanos()))
+                .map(strike -> strike.description().label())
+                .distinct()
+                .collect(Collectors.joining("; "));
     }
 
     private List<LogTable.Row> rows(Claim step) {
-        long atNanos = step instanceof Copy.Gone gone && gone.down() ? SimTime.NEVER : step.atNanos();
+        long atNanos =
+                step instanceof Copy.Gone gone && gone.down() ? SimTime.NEVER : step.atNanos();
         Map<NodeId, ReplicaState> logs = part.timeline().replay(atNanos, new Unobserved());
-        List<Noted> facts = isOfLogs() ? List.of() : part.trace().of(Noted.class).takeWhile(noted -> noted.atNanos() <= atNanos).filter(noted -> isShown(noted, step)).toList();
+        List<Noted> facts = isOfLogs()
+                ? List.of()
+                : part.trace()
+                        .of(Noted.class)
+                        .takeWhile(noted -> noted.atNanos() <= atNanos)
+                        .filter(noted -> isShown(noted, step))
+                        .toList();
         List<LogTable.Row> rows = new ArrayList<>();
         for (NodeId node : part.shard().nodes()) {
             ReplicaState log = logs.get(node);
-            List<Noted> own = facts.stream().filter(noted -> noted.node().equals(node)).toList();
-            List<LogTable.Cell> cells = election >= 0 ? votes(own) : ballots ? accepted(own, atNanos) : log == null ? List.of() : entries(log);
-            rows.add(new LogTable.Row(node.name(), LogMoments.actors(step).contains(node), state(node, step), cells, isOfLogs() && log != null && log.lastIndex() > last()));
+            List<Noted> own =
+                    facts.stream().filter(noted -> noted.node().equals(node)).toList();
+            List<LogTable.Cell> cells = election >= 0
+                    ? votes(own)
+                    : ballots ? accepted(own, atNanos) : log == null ? List.of() : entries(log);
+            rows.add(new LogTable.Row(
+                    node.name(),
+                    LogMoments.actors(step).contains(node),
+                    state(node, step),
+                    cells,
+                    isOfLogs() && log != null && log.lastIndex() > last()));
         }
         return rows;
     }
 
     private boolean isShown(Noted noted, Claim step) {
         if (election >= 0) {
-            return epoch(noted) == election && (!(noted.fact() instanceof Fact.Role role) || role.leads() || role.kind() == RoleKind.CANDIDATE);
+            return epoch(noted) == election
+                    && (!(noted.fact() instanceof Fact.Role role)
+                            || role.leads()
+                            || role.kind() == RoleKind.CANDIDATE);
         }
         // A reply is shown as it arrives, before its receiver acts on it.
-        Delivered reply = step instanceof Reported report ? report.reply() : step instanceof Miscounted wrong ? wrong.reply() : null;
+        Delivered reply = step instanceof Reported report
+                ? report.reply()
+                : step instanceof Miscounted wrong ? wrong.reply() : null;
         Fact.Append entry = Contents.entry(noted.fact());
-        return entry != null && entry.entry().position() == position && (reply == null || noted.cause() < reply.number());
+        return entry != null
+                && entry.entry().position() == position
+                && (reply == null || noted.cause() < reply.number());
     }
 
     private List<LogTable.Cell> votes(List<Noted> own) {
-        List<NodeId> candidates = own.stream().map(noted -> noted.fact() instanceof Fact.Voted vote ? vote.candidate() : noted.node()).distinct().limit(2).toList();
-        return candidates.stream().map(one -> new LogTable.Cell(candidates.indexOf(one), "for " + one, colour(one), false)).toList();
+        List<NodeId> candidates = own.stream()
+                .map(noted ->
+                        noted.fact() instanceof Fact.Voted vote ? vote.candidate() : noted.node())
+                .distinct()
+                .limit(2)
+                .toList();
+        return candidates.stream()
+                .map(one -> new LogTable.Cell(
+                        candidates.indexOf(one), "for " + one, colour(one), false))
+                .toList();
     }
 
     private List<LogTable.Cell> accepted(List<Noted> own, long atNanos) {
-        return own.stream().filter(noted -> noted.fact() instanceof Fact.Accepted).reduce((one, later) -> later)
-                .filter(noted -> story.all(Forgot.class).noneMatch(forgot -> forgot.noted().equals(noted) && forgot.crashNanos() < atNanos))
+        return own.stream()
+                .filter(noted -> noted.fact() instanceof Fact.Accepted)
+                .reduce((one, later) -> later)
+                .filter(noted -> story.all(Forgot.class)
+                        .noneMatch(forgot ->
+                                forgot.noted().equals(noted) && forgot.crashNanos() < atNanos))
                 .map(noted -> (Fact.Accepted) noted.fact())
-                .map(last -> new LogTable.Cell(0, era + " " + text(last.proposal(), last.value()), colour(last.value()),
-                        own.stream().anyMatch(noted -> noted.fact() instanceof Fact.Chosen chosen && chosen.value().equals(last.value()))))
-                .stream().toList();
+                .map(last -> new LogTable.Cell(
+                        0,
+                        era + " " + text(last.proposal(), last.value()),
+                        colour(last.value()),
+                        own.stream()
+                                .anyMatch(noted -> noted.fact() instanceof Fact.Chosen chosen
+                                        && chosen.value().equals(last.value()))))
+                .stream()
+                .toList();
     }
 
     private List<LogTable.Cell> entries(ReplicaState log) {
@@ -178,9 +249,16 @@ final class LogTables {
             int column = (int) (index - first());
             if (entry != null) {
                 long epoch = entry.entry().epoch();
-                cells.add(new LogTable.Cell(column, index == position ? text(entry.entry(), entry.content()) : Long.toString(epoch), colour(epoch), index <= Math.max(log.committed(), log.applied().position())));
+                cells.add(new LogTable.Cell(
+                        column,
+                        index == position
+                                ? text(entry.entry(), entry.content())
+                                : Long.toString(epoch),
+                        colour(epoch),
+                        index <= Math.max(log.committed(), log.applied().position())));
             } else if (index <= log.base().position()) {
-                cells.add(new LogTable.Cell(column, index == position ? "snapshot" : "", Role.FAINT, false));
+                cells.add(new LogTable.Cell(
+                        column, index == position ? "snapshot" : "", Role.FAINT, false));
             }
         }
         return cells;
@@ -188,7 +266,10 @@ final class LogTables {
 
     private static String text(Version version, Described content) {
         Described shown = new Contents(content).command().orElse(content);
-        return version.epoch() + ": " + (shown instanceof Command.Write write ? write.key() + "=" + write.value().text() : shown.text());
+        return version.epoch() + ": "
+                + (shown instanceof Command.Write write
+                        ? write.key() + "=" + write.value().text()
+                        : shown.text());
     }
 
     private Role colour(Object key) {
@@ -207,10 +288,15 @@ final class LogTables {
         } else if (acts && step instanceof BrokePromise broke) {
             return "promised " + broke.ballot();
         } else if (acts && step instanceof ConsensusClaim.Reported) {
-            return story.first(Proposed.class).map(next -> "promised " + ((Fact.Accepted) next.noted().fact()).proposal().epoch()).filter(unused -> era.equals("ballot")).orElse("reports");
+            return story.first(Proposed.class)
+                    .map(next -> "promised "
+                            + ((Fact.Accepted) next.noted().fact()).proposal().epoch())
+                    .filter(unused -> era.equals("ballot"))
+                    .orElse("reports");
         } else if (step instanceof Elected elected && (acts || elected.voters().contains(node))) {
             return acts ? "elected" : "voted";
-        } else if (step instanceof Proposed proposed && (acts || proposed.heard().contains(node))) {
+        } else if (step instanceof Proposed proposed
+                && (acts || proposed.heard().contains(node))) {
             return acts ? "proposes" : "was heard";
         } else if (stop != null && !acts) {
             return stop.began().change() == ProcessChanged.Change.PAUSED ? "paused" : "down";

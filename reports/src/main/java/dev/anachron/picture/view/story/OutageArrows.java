@@ -1,13 +1,12 @@
 package dev.anachron.picture.view.story;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import dev.anachron.base.NodeId;
-import dev.anachron.explain.OutageClaim;
 import dev.anachron.base.SimTime;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.Path;
+import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TimeScale;
-
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Lettering;
@@ -18,11 +17,10 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.OutageClaim.Stretch;
-import dev.anachron.picture.layout.Canvas;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 /** The messages of the stretches, as samples between the lanes: those that ended early, and heartbeats that went on. */
 final class OutageArrows {
@@ -50,10 +48,21 @@ final class OutageArrows {
             for (Claim claim : episode.claims()) {
                 if (claim instanceof Path.Messages some) {
                     right -= room;
-                    add(some, Math.max(scale.x(some.atNanos()), Math.min(right, scale.x(some.untilNanos()))));
+                    add(
+                            some,
+                            Math.max(
+                                    scale.x(some.atNanos()),
+                                    Math.min(right, scale.x(some.untilNanos()))));
                 } else if (claim instanceof OutageClaim.HeartbeatsWentOn beats) {
                     right -= room;
-                    add(beats.leader(), beats.followers(), right, SLANT, Role.WRITE, true, "heartbeats go on");
+                    add(
+                            beats.leader(),
+                            beats.followers(),
+                            right,
+                            SLANT,
+                            Role.WRITE,
+                            true,
+                            "heartbeats go on");
                 }
             }
         }
@@ -61,28 +70,61 @@ final class OutageArrows {
 
     private void add(Path.Messages some, double x) {
         boolean slow = some.tookNanos() > 0 && some.end() == Path.End.LATE;
-        double length = slow ? Math.max(SLANT, scale.x(some.atNanos() + some.tookNanos()) - scale.x(some.atNanos())) : SLANT;
+        double length = slow
+                ? Math.max(
+                        SLANT, scale.x(some.atNanos() + some.tookNanos()) - scale.x(some.atNanos()))
+                : SLANT;
         String fate = switch (some.end()) {
-            case LATE, UNDER_WAY -> slow ? SimTime.length(some.tookNanos()) + " on the way" : "delayed";
+            case LATE, UNDER_WAY ->
+                slow ? SimTime.length(some.tookNanos()) + " on the way" : "delayed";
             case HELD -> "held back";
             case GIVEN_UP -> "too late";
             case RECEIVER_PAUSED, IGNORED -> "not taken up";
             case LOST, QUEUE_FULL, RECEIVER_DOWN -> "lost";
         };
-        String what = some.purpose() == Path.Purpose.ANSWER ? "answers" : some.types().size() == 1 ? some.types().get(0) : "messages";
-        // With several senders and receivers, a claim does not say which pairs it is about; one sender stands for all.
-        add(some.by().get(0), some.to(), x, length, Role.VIOLATION, slow || some.end() == Path.End.GIVEN_UP, slow ? fate : what + ": " + fate);
+        String what = some.purpose() == Path.Purpose.ANSWER
+                ? "answers"
+                : some.types().size() == 1 ? some.types().get(0) : "messages";
+        // With several senders and receivers, a claim does not say which pairs it is about; one
+        // sender stands for all.
+        add(
+                some.by().get(0),
+                some.to(),
+                x,
+                length,
+                Role.VIOLATION,
+                slow || some.end() == Path.End.GIVEN_UP,
+                slow ? fate : what + ": " + fate);
     }
 
-    private void add(NodeId from, List<NodeId> to, double left, double length, Role role, boolean arrives, String label) {
-        List<NodeId> shown = to.stream().filter(one -> !one.equals(from) && lanes.containsKey(one) && lanes.containsKey(from)).limit(length > APART ? 1 : OF_A_CLAIM_AT_MOST).toList();
+    private void add(
+            NodeId from,
+            List<NodeId> to,
+            double left,
+            double length,
+            Role role,
+            boolean arrives,
+            String label) {
+        List<NodeId> shown = to.stream()
+                .filter(one ->
+                        !one.equals(from) && lanes.containsKey(one) && lanes.containsKey(from))
+                .limit(length > APART ? 1 : OF_A_CLAIM_AT_MOST)
+                .toList();
         for (int i = 0; i < shown.size(); i++) {
             double y = lanes.getOrDefault(from, 0.0);
             double endY = lanes.getOrDefault(shown.get(i), 0.0);
             double edge = endY > y ? HALF_BAR : -HALF_BAR;
             boolean cut = !arrives && (y - cutY) * (endY - cutY) < 0;
             double x = left + i * APART;
-            arrows.add(new Arrow(new Segment(x, y + edge, Math.min(scale.right(), x + length), cut ? cutY : endY - edge), role, arrives, i == shown.size() - 1 ? label : ""));
+            arrows.add(new Arrow(
+                    new Segment(
+                            x,
+                            y + edge,
+                            Math.min(scale.right(), x + length),
+                            cut ? cutY : endY - edge),
+                    role,
+                    arrives,
+                    i == shown.size() - 1 ? label : ""));
         }
     }
 
@@ -97,12 +139,23 @@ final class OutageArrows {
             if (arrow.arrives) {
                 canvas.head(new Style.Paint(arrow.role, Pen.FULL), line);
             } else {
-                canvas.add(new Mark.Dots(new Style.Paint(arrow.role, Pen.THICK), Shape.CROSS, 12, List.of(new Position(line.endX(), line.endY()))));
+                canvas.add(new Mark.Dots(
+                        new Style.Paint(arrow.role, Pen.THICK),
+                        Shape.CROSS,
+                        12,
+                        List.of(new Position(line.endX(), line.endY()))));
             }
             Lettering look = Lettering.of(14, true, arrow.role);
-            double x = line.x() + 10 + (line.endX() - line.x()) * Math.min(1, 18 / Math.abs(line.endY() - line.y()));
+            double x = line.x()
+                    + 10
+                    + (line.endX() - line.x()) * Math.min(1, 18 / Math.abs(line.endY() - line.y()));
             if (!arrow.label.isEmpty() && x + look.width(arrow.label) < scale.right()) {
-                canvas.optionalText(look, Anchor.START, x, line.y() + (line.endY() > line.y() ? 15 : -5), arrow.label);
+                canvas.optionalText(
+                        look,
+                        Anchor.START,
+                        x,
+                        line.y() + (line.endY() > line.y() ? 15 : -5),
+                        arrow.label);
             }
         }
     }

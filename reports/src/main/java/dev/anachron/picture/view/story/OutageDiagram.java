@@ -1,28 +1,18 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.explain.WaitStories;
-
-import java.util.stream.Collectors;
 import dev.anachron.base.Counts;
-import dev.anachron.picture.model.Drawing;
-import dev.anachron.trace.TraceEvent.FaultChanged;
-import dev.anachron.trace.FaultDescription;
-import dev.anachron.trace.FaultType;
 import dev.anachron.base.Interval;
-import dev.anachron.report.Judged;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import dev.anachron.base.NodeId;
-import java.util.Optional;
-import dev.anachron.explain.OutageClaim;
 import dev.anachron.base.SimTime;
-import dev.anachron.trace.Span;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.WaitStories;
+import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.layout.TimeScale;
-
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Lettering;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Pen;
@@ -31,11 +21,17 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.OutageClaim.Stretch;
-import dev.anachron.picture.layout.Canvas;
+import dev.anachron.report.Judged;
+import dev.anachron.trace.FaultDescription;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** An outage or a series of elections, with a lane for each party and a numbered caption for each stretch. */
 final class OutageDiagram {
@@ -54,7 +50,7 @@ final class OutageDiagram {
     private final List<Span<FaultChanged>> faults;
     private final Map<NodeId, Double> lanes = new LinkedHashMap<>();
     private final double top;
- private final double step;
+    private final double step;
     private final double cutY;
     private final double bottom;
     private final OutageArrows arrows;
@@ -67,21 +63,29 @@ final class OutageDiagram {
         List<NodeId> near = scene.lanes(false);
         List<NodeId> far = scene.lanes(true);
         int rows = near.size() + far.size() + (far.isEmpty() ? 0 : 1);
-        this.step = Math.max(BAR + 3, Math.min(48, (HEIGHT - top - (scene.episodes().size() + 3) * LINE) / rows));
+        this.step = Math.max(
+                BAR + 3,
+                Math.min(48, (HEIGHT - top - (scene.episodes().size() + 3) * LINE) / rows));
         double first = top + LINE + step / 2;
         near.forEach(party -> lanes.put(party, first + lanes.size() * step));
         far.forEach(party -> lanes.put(party, first + (lanes.size() + 1) * step));
         this.cutY = far.isEmpty() ? Double.NaN : first + near.size() * step;
         this.bottom = top + LINE + rows * step;
-        double names = lanes.keySet().stream().mapToDouble(party -> NAME.width(party.name())).max().orElse(0);
+        double names = lanes.keySet().stream()
+                .mapToDouble(party -> NAME.width(party.name()))
+                .max()
+                .orElse(0);
         this.scale = new TimeScale(scene.shown(), Math.min(names, width / 5) + 12, width - 2);
         this.arrows = new OutageArrows(scene, scale, lanes, cutY);
     }
 
     /** Empty for a story about something else. */
     static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
-        return OutageScene.of(judged.dossier(), story).filter(scene -> !scene.episodes().isEmpty())
-                .map(scene -> new StoryDiagram(new OutageDiagram(scene, StoryDiagram.WIDE).draw("diagram wide"), new OutageDiagram(scene, StoryDiagram.NARROW).draw("diagram narrow")));
+        return OutageScene.of(judged.dossier(), story)
+                .filter(scene -> !scene.episodes().isEmpty())
+                .map(scene -> new StoryDiagram(
+                        new OutageDiagram(scene, StoryDiagram.WIDE).draw("diagram wide"),
+                        new OutageDiagram(scene, StoryDiagram.NARROW).draw("diagram narrow")));
     }
 
     private Drawing draw(String classes) {
@@ -89,21 +93,35 @@ final class OutageDiagram {
         for (int i = 0; i < faults.size(); i++) {
             Span<FaultChanged> strike = faults.get(i);
             FaultDescription fault = strike.began().description();
-            drawBar(new OutageBars.Bar(strike.fromNanos(), strike.toNanos(), Role.FAULT, List.of(fault.label(), fault.type().noun())), i * (BAR + 3) + BAR / 2);
+            drawBar(
+                    new OutageBars.Bar(
+                            strike.fromNanos(),
+                            strike.toNanos(),
+                            Role.FAULT,
+                            List.of(fault.label(), fault.type().noun())),
+                    i * (BAR + 3) + BAR / 2);
         }
         lanes.forEach(this::drawLane);
         scene.sides().filter(sides -> !Double.isNaN(cutY)).ifPresent(this::drawCut);
         arrows.draw(canvas);
         drawAxis();
         double height = drawCaptions();
-        return canvas.drawing(new Style.Classes(classes), width, height, "", scene.episodes().stream().map(OutageScene.Episode::caption).collect(Collectors.joining(" ")));
+        return canvas.drawing(
+                new Style.Classes(classes),
+                width,
+                height,
+                "",
+                scene.episodes().stream()
+                        .map(OutageScene.Episode::caption)
+                        .collect(Collectors.joining(" ")));
     }
 
     private void drawStretches() {
         double free = 0;
         for (int i = 0; i < scene.episodes().size(); i++) {
             Interval time = scene.episodes().get(i).time();
-            Box box = scale.box(time.fromNanos(), time.toNanos(), 4, top, bottom - top).grown(-1, 0);
+            Box box = scale.box(time.fromNanos(), time.toNanos(), 4, top, bottom - top)
+                    .grown(-1, 0);
             canvas.box(new Style.Paint(Role.PANEL, Pen.FULL), box, "");
             double x = Math.min(width - 10, Math.max(free, box.x() + box.width() / 2));
             drawNumber(i, x, top + 11);
@@ -112,39 +130,78 @@ final class OutageDiagram {
     }
 
     private void drawNumber(int index, double x, double y) {
-        canvas.add(new Mark.Dots(new Style.Paint(Role.MARK, Pen.FULL), Shape.CIRCLE, 19, List.of(new Position(x, y))));
-        canvas.text(Lettering.of(14, true, Role.PAPER), Anchor.MIDDLE, x, y + 5, Integer.toString(index + 1));
+        canvas.add(new Mark.Dots(
+                new Style.Paint(Role.MARK, Pen.FULL),
+                Shape.CIRCLE,
+                19,
+                List.of(new Position(x, y))));
+        canvas.text(
+                Lettering.of(14, true, Role.PAPER),
+                Anchor.MIDDLE,
+                x,
+                y + 5,
+                Integer.toString(index + 1));
     }
 
     private void drawLane(NodeId party, double y) {
-        canvas.text(NAME, Anchor.START, 0, y + 5, TextWidth.cut(party.name(), NAME, scale.left() - 8));
-        canvas.line(new Style.Paint(Role.FAINT, Pen.THIN), Segment.level(scale.left(), scale.right(), y));
+        canvas.text(
+                NAME, Anchor.START, 0, y + 5, TextWidth.cut(party.name(), NAME, scale.left() - 8));
+        canvas.line(
+                new Style.Paint(Role.FAINT, Pen.THIN),
+                Segment.level(scale.left(), scale.right(), y));
         if (WaitStories.nodes(scene.part()).contains(party)) {
             OutageBars.of(scene, party).forEach(bar -> drawBar(bar, y));
             return;
         }
         List<Segment> answers = scene.part().history().operations().stream()
                 .filter(one -> one.ok() && one.client().equals(party))
-                .map(one -> (int) (scale.x(one.returnedNanos()) / 3) * 3).filter(x -> x > scale.left() && x < scale.right() - 3).distinct()
-                .map(x -> new Segment(x, y - 7, x, y + 7)).toList();
+                .map(one -> (int) (scale.x(one.returnedNanos()) / 3) * 3)
+                .filter(x -> x > scale.left() && x < scale.right() - 3)
+                .distinct()
+                .map(x -> new Segment(x, y - 7, x, y + 7))
+                .toList();
         if (!answers.isEmpty()) {
             canvas.add(new Mark.Lines(new Style.Paint(Role.WRITE, Pen.OUTLINE), answers));
-            if (answers.get(0).x() < scale.x(scene.time().fromNanos()) && width == StoryDiagram.WIDE && party.equals(scene.client())) {
-                canvas.optionalText(Lettering.of(14, false, Role.WRITE), Anchor.START, scale.left(), y - 13, "answers");
+            if (answers.get(0).x() < scale.x(scene.time().fromNanos())
+                    && width == StoryDiagram.WIDE
+                    && party.equals(scene.client())) {
+                canvas.optionalText(
+                        Lettering.of(14, false, Role.WRITE),
+                        Anchor.START,
+                        scale.left(),
+                        y - 13,
+                        "answers");
             }
         }
         if (party.equals(scene.client())) {
             String length = SimTime.length(scene.time().nanos());
-            drawBar(new OutageBars.Bar(scene.time().fromNanos(), scene.time().toNanos(), Role.VIOLATION, List.of("no answer for " + length, length)), y);
+            drawBar(
+                    new OutageBars.Bar(
+                            scene.time().fromNanos(),
+                            scene.time().toNanos(),
+                            Role.VIOLATION,
+                            List.of("no answer for " + length, length)),
+                    y);
         }
     }
 
     /** The cut lasts as long as its fault, which may be longer than the stretch. */
     private void drawCut(OutageClaim.Sides sides) {
         scene.part().timeline().faults().stream()
-                .filter(strike -> strike.began().description().type() == FaultType.PARTITION && strike.overlapNanos(sides.atNanos(), sides.untilNanos()) > 0)
+                .filter(strike -> strike.began().description().type() == FaultType.PARTITION
+                        && strike.overlapNanos(sides.atNanos(), sides.untilNanos()) > 0)
                 .findFirst()
-                .ifPresent(strike -> drawBar(new OutageBars.Bar(strike.fromNanos(), strike.toNanos(), Role.FAULT, List.of("network cut: " + Counts.of(sides.reached(), "node") + " above, " + (sides.total() - sides.reached()) + " below", "network cut")), cutY));
+                .ifPresent(strike -> drawBar(
+                        new OutageBars.Bar(
+                                strike.fromNanos(),
+                                strike.toNanos(),
+                                Role.FAULT,
+                                List.of(
+                                        "network cut: " + Counts.of(sides.reached(), "node")
+                                                + " above, " + (sides.total() - sides.reached())
+                                                + " below",
+                                        "network cut")),
+                        cutY));
     }
 
     private void drawBar(OutageBars.Bar bar, double y) {
@@ -153,30 +210,46 @@ final class OutageDiagram {
             return;
         }
         boolean dark = bar.role() == Role.LEADER || bar.role() == Role.VIOLATION;
-        canvas.box(new Style.Paint(bar.role(), dark ? Pen.FULL : Pen.PALE), box, bar.texts().get(0));
+        canvas.box(
+                new Style.Paint(bar.role(), dark ? Pen.FULL : Pen.PALE),
+                box,
+                bar.texts().get(0));
         canvas.box(new Style.Paint(bar.role(), Pen.THIN), box, "");
         Lettering look = dark ? Lettering.of(14, true, Role.PAPER) : TEXT;
         bar.texts().stream()
-                .filter(text -> look.width(text) + 8 <= box.width() && !arrows.cross(new Box(box.x(), y - 6, look.width(text) + 8, 12)))
+                .filter(text -> look.width(text) + 8 <= box.width()
+                        && !arrows.cross(new Box(box.x(), y - 6, look.width(text) + 8, 12)))
                 .findFirst()
-                .ifPresentOrElse(text -> canvas.text(look, Anchor.START, box.x() + 5, y + 5, text), () -> labelBelow(bar, box));
+                .ifPresentOrElse(
+                        text -> canvas.text(look, Anchor.START, box.x() + 5, y + 5, text),
+                        () -> labelBelow(bar, box));
     }
 
     /** A short bar of the mechanism still needs its words, if the lanes leave room for them. */
- private void labelBelow(OutageBars.Bar bar, Box box) {
- String text = bar.texts().get(0);
- Box room = new Box(box.x(), box.bottom(), TEXT.width(text), 16);
- if ((bar.role() == Role.FAULT || bar.role() == Role.READ) && box.y() > top && step >= 2 * BAR && room.right() < width && !arrows.cross(room)) {
- canvas.optionalText(TEXT, Anchor.START, box.x(), box.bottom() + 13, text);
- }
- }
+    private void labelBelow(OutageBars.Bar bar, Box box) {
+        String text = bar.texts().get(0);
+        Box room = new Box(box.x(), box.bottom(), TEXT.width(text), 16);
+        if ((bar.role() == Role.FAULT || bar.role() == Role.READ)
+                && box.y() > top
+                && step >= 2 * BAR
+                && room.right() < width
+                && !arrows.cross(room)) {
+            canvas.optionalText(TEXT, Anchor.START, box.x(), box.bottom() + 13, text);
+        }
+    }
 
- private void drawAxis() {
+    private void drawAxis() {
         int most = (int) (width / 110);
         for (long tick : scale.ticks(most)) {
             double x = scale.x(tick);
-            canvas.line(new Style.Paint(Role.FAINT, Pen.THIN), new Segment(x, bottom, x, bottom + 4));
-            canvas.optionalText(Lettering.muted(14), x > width - 30 ? Anchor.END : Anchor.MIDDLE, x, bottom + 17, scale.label(tick, most));
+            canvas.line(
+                    new Style.Paint(Role.FAINT, Pen.THIN), new Segment(x, bottom, x, bottom + 4));
+            canvas.optionalText(
+                    Lettering.muted(14),
+                    x > width - 30 ? Anchor.END : Anchor.MIDDLE,
+                    x,
+                    bottom + 17,
+                    scale.label(tick, most));
         }
     }
 
@@ -185,7 +258,8 @@ final class OutageDiagram {
         double y = bottom + 2 * LINE;
         for (int i = 0; i < scene.episodes().size(); i++) {
             drawNumber(i, 10, y - 5);
-            for (String line : TextWidth.lines(scene.episodes().get(i).caption(), TEXT, width - 28, 8)) {
+            for (String line :
+                    TextWidth.lines(scene.episodes().get(i).caption(), TEXT, width - 28, 8)) {
                 canvas.text(TEXT, Anchor.START, 26, y, line);
                 y += LINE;
             }

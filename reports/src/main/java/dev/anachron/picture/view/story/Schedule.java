@@ -1,184 +1,263 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.explain.TransactionClaim.Named;
-import dev.anachron.spi.internal.TransactionStep.Applied;
-import dev.anachron.explain.TransactionClaim.Blocked;
-
-import org.jspecify.annotations.Nullable;
-
-import dev.anachron.picture.model.Anchor;
-import java.util.ArrayList;
-import dev.anachron.picture.model.Box;
-import dev.anachron.picture.layout.Canvas;
+import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
-import java.util.Comparator;
+import dev.anachron.explain.Narrator;
+import dev.anachron.explain.Step;
+import dev.anachron.explain.TransactionClaim.Blocked;
+import dev.anachron.explain.TransactionClaim.Forgotten;
+import dev.anachron.explain.TransactionClaim.Named;
+import dev.anachron.explain.TransactionClaim.OfTransaction;
+import dev.anachron.explain.TransactionClaim.SkewedSnapshot;
+import dev.anachron.explain.TransactionClaim.Took;
+import dev.anachron.explain.TransactionClaim.Undelivered;
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Style;
+import dev.anachron.spi.internal.TransactionStep.Applied;
+import dev.anachron.spi.internal.TransactionStep.Committed;
+import dev.anachron.spi.internal.TransactionStep.Prepared;
+import dev.anachron.spi.internal.TransactionStep.Voted;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.picture.model.Mark;
-import dev.anachron.explain.Narrator;
-import dev.anachron.picture.model.Pen;
-import dev.anachron.picture.model.Segment;
-import dev.anachron.base.SimTime;
-import dev.anachron.picture.model.Style;
-import dev.anachron.picture.layout.TextWidth;
-
-import dev.anachron.spi.internal.TransactionStep.Prepared;
-import dev.anachron.spi.internal.TransactionStep.Voted;
-import dev.anachron.spi.internal.TransactionStep.Committed;
-import dev.anachron.explain.TransactionClaim.Took;
-import dev.anachron.explain.TransactionClaim.Undelivered;
-import dev.anachron.explain.TransactionClaim.SkewedSnapshot;
-import dev.anachron.explain.TransactionClaim.Forgotten;
-import dev.anachron.picture.model.Role;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.TransactionClaim.OfTransaction;
+import org.jspecify.annotations.Nullable;
 
 /** The steps of a story in rows, with a column for each transaction. One in two-phase commit has a column per node. */
 final class Schedule {
-private static final Lettering HEAD = Lettering.plain(16, true);
-private static final Lettering TEXT = Lettering.plain(14, true);
-private static final Lettering NOTE = Lettering.plain(14, false);
-private static final Lettering TIME = Lettering.muted(14);
-private static final double TOP = 32;
-private static final double ROOM = 346;
-private static final double CELL_AT_LEAST = 185;
-private static final double COLUMN_AT_MOST = 600;
+    private static final Lettering HEAD = Lettering.plain(16, true);
+    private static final Lettering TEXT = Lettering.plain(14, true);
+    private static final Lettering NOTE = Lettering.plain(14, false);
+    private static final Lettering TIME = Lettering.muted(14);
+    private static final double TOP = 32;
+    private static final double ROOM = 346;
+    private static final double CELL_AT_LEAST = 185;
+    private static final double COLUMN_AT_MOST = 600;
 
-private final Canvas canvas;
-private final Narrator narrator;
-private final List<Claim> story;
+    private final Canvas canvas;
+    private final Narrator narrator;
+    private final List<Claim> story;
 
-/** The transaction whose commit is shown node by node; null for none. */
-private final @Nullable Named distributed;
+    /** The transaction whose commit is shown node by node; null for none. */
+    private final @Nullable Named distributed;
 
-private final List<String> columns;
-private final double left;
-private final double width;
-private final double gap;
+    private final List<String> columns;
+    private final double left;
+    private final double width;
+    private final double gap;
 
-/** Whether columns overlap, since they would be too narrow otherwise. */
-private final boolean staggered;
+    /** Whether columns overlap, since they would be too narrow otherwise. */
+    private final boolean staggered;
 
-private final Map<Took, Box> boxes = new LinkedHashMap<>();
+    private final Map<Took, Box> boxes = new LinkedHashMap<>();
 
-Schedule(Canvas canvas, Narrator narrator, List<Claim> story, double width) {
-this.canvas = canvas;
-this.narrator = narrator;
-this.story = story;
-this.distributed = story.stream().filter(Took.class::isInstance).map(Took.class::cast).filter(took -> took.entry().is(Voted.class) || took.entry().is(Applied.class)).map(Took::who).findFirst().orElse(null);
-this.columns = story.stream().filter(this::isCell).map(OfTransaction.class::cast).sorted(Comparator.comparingInt(this::rank)).map(this::column).distinct().toList();
-this.width = Math.min(width, COLUMN_AT_MOST * columns.size());
-this.left = width > StoryDiagram.NARROW ? TIME.width(SimTime.moment(story.get(story.size() - 1).atNanos())) + 14 : 0;
-this.gap = columns.size() > 3 ? 28 : columns.size() > 2 ? 56 : 100;
-this.staggered = cellWidth() < CELL_AT_LEAST;
-}
+    Schedule(Canvas canvas, Narrator narrator, List<Claim> story, double width) {
+        this.canvas = canvas;
+        this.narrator = narrator;
+        this.story = story;
+        this.distributed = story.stream()
+                .filter(Took.class::isInstance)
+                .map(Took.class::cast)
+                .filter(took -> took.entry().is(Voted.class) || took.entry().is(Applied.class))
+                .map(Took::who)
+                .findFirst()
+                .orElse(null);
+        this.columns = story.stream()
+                .filter(this::isCell)
+                .map(OfTransaction.class::cast)
+                .sorted(Comparator.comparingInt(this::rank))
+                .map(this::column)
+                .distinct()
+                .toList();
+        this.width = Math.min(width, COLUMN_AT_MOST * columns.size());
+        this.left = width > StoryDiagram.NARROW
+                ? TIME.width(SimTime.moment(story.get(story.size() - 1).atNanos())) + 14
+                : 0;
+        this.gap = columns.size() > 3 ? 28 : columns.size() > 2 ? 56 : 100;
+        this.staggered = cellWidth() < CELL_AT_LEAST;
+    }
 
-private boolean isCell(Claim claim) { return claim instanceof OfTransaction one && (one instanceof Took || !one.who().equals(distributed)); }
+    private boolean isCell(Claim claim) {
+        return claim instanceof OfTransaction one
+                && (one instanceof Took || !one.who().equals(distributed));
+    }
 
-/** First the coordinator, then its participants, then the other transactions. */
-private int rank(OfTransaction claim) {
-return !claim.who().equals(distributed) ? claim.who().number() : ((Took) claim).entry().is(Prepared.class) ? -1 : 0;
-}
+    /** First the coordinator, then its participants, then the other transactions. */
+    private int rank(OfTransaction claim) {
+        return !claim.who().equals(distributed)
+                ? claim.who().number()
+                : ((Took) claim).entry().is(Prepared.class) ? -1 : 0;
+    }
 
-private String column(OfTransaction claim) { return name(claim.who()) + node(claim); }
+    private String column(OfTransaction claim) {
+        return name(claim.who()) + node(claim);
+    }
 
-private static String name(Named who) { return who.name() + " (" + who.operation().client() + ")"; }
+    private static String name(Named who) {
+        return who.name() + " (" + who.operation().client() + ")";
+    }
 
-private String node(OfTransaction claim) { return claim.who().equals(distributed) ? " at " + ((Took) claim).entry().node() : ""; }
+    private String node(OfTransaction claim) {
+        return claim.who().equals(distributed) ? " at " + ((Took) claim).entry().node() : "";
+    }
 
-private double cellWidth() { return (width - left + gap) / columns.size() - gap; }
+    private double cellWidth() {
+        return (width - left + gap) / columns.size() - gap;
+    }
 
-private Box box(int column, double y, double height) {
-double indent = Math.min(left > 0 ? 400 : 40, 80.0 * (columns.size() - 1));
-return staggered ? new Box(left + column * indent / (columns.size() - 1), y, width - left - indent, height)
-: new Box(left + column * (cellWidth() + gap), y, cellWidth(), height);
-}
+    private Box box(int column, double y, double height) {
+        double indent = Math.min(left > 0 ? 400 : 40, 80.0 * (columns.size() - 1));
+        return staggered
+                ? new Box(
+                        left + column * indent / (columns.size() - 1),
+                        y,
+                        width - left - indent,
+                        height)
+                : new Box(left + column * (cellWidth() + gap), y, cellWidth(), height);
+    }
 
-/** Returns the height. */
-double draw() {
-List<List<Claim>> rows = rows();
-double step = left == 0 ? 25 : Math.max(19, Math.min(34, ROOM / rows.size()));
-double height = Math.min(27, step - 2);
-double top = staggered ? 4 : TOP;
-List<Runnable> cells = new ArrayList<>();
-for (int i = 0; i < rows.size(); i++) {
-Box row = new Box(left, top + i * step, width - left, height);
-if (left > 0 && (i == 0 || !moment(rows.get(i).get(0)).equals(moment(rows.get(i - 1).get(0))))) {
-canvas.text(TIME, Anchor.START, 0, baseline(row), moment(rows.get(i).get(0)));
-}
-for (Claim claim : rows.get(i)) {
-if (!isCell(claim)) { band(claim, row); continue; }
-Box box = box(place(claim), row.y(), height);
-if (claim instanceof Took took) { boxes.put(took, box); }
-cells.add(() -> cell((OfTransaction) claim, box));
-}
-}
-if (!staggered) {
-heads();
-new ScheduleArrows(canvas, boxes).draw(story);
-}
-cells.forEach(Runnable::run); // above the arrows that pass their columns
-return top + rows.size() * step;
-}
+    /** Returns the height. */
+    double draw() {
+        List<List<Claim>> rows = rows();
+        double step = left == 0 ? 25 : Math.max(19, Math.min(34, ROOM / rows.size()));
+        double height = Math.min(27, step - 2);
+        double top = staggered ? 4 : TOP;
+        List<Runnable> cells = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            Box row = new Box(left, top + i * step, width - left, height);
+            if (left > 0
+                    && (i == 0
+                            || !moment(rows.get(i).get(0))
+                                    .equals(moment(rows.get(i - 1).get(0))))) {
+                canvas.text(
+                        TIME, Anchor.START, 0, baseline(row), moment(rows.get(i).get(0)));
+            }
+            for (Claim claim : rows.get(i)) {
+                if (!isCell(claim)) {
+                    band(claim, row);
+                    continue;
+                }
+                Box box = box(place(claim), row.y(), height);
+                if (claim instanceof Took took) {
+                    boxes.put(took, box);
+                }
+                cells.add(() -> cell((OfTransaction) claim, box));
+            }
+        }
+        if (!staggered) {
+            heads();
+            new ScheduleArrows(canvas, boxes).draw(story);
+        }
+        cells.forEach(Runnable::run); // above the arrows that pass their columns
+        return top + rows.size() * step;
+    }
 
-/** Steps of the same millisecond share a row if they then still read from left to right. */
-private List<List<Claim>> rows() {
-List<List<Claim>> rows = new ArrayList<>();
-Claim last = null;
-for (Claim claim : story) {
-if (isCell(claim) || claim instanceof Step.Fault || claim instanceof Step.Processes || claim instanceof Step.Clock || (staggered && claim instanceof Undelivered)) {
-if (staggered || last == null || !isCell(last) || !isCell(claim) || place(last) >= place(claim) || !moment(last).equals(moment(claim))) { rows.add(new ArrayList<>()); }
-rows.get(rows.size() - 1).add(claim);
-last = claim;
-}
-}
-return rows;
-}
+    /** Steps of the same millisecond share a row if they then still read from left to right. */
+    private List<List<Claim>> rows() {
+        List<List<Claim>> rows = new ArrayList<>();
+        Claim last = null;
+        for (Claim claim : story) {
+            if (isCell(claim)
+                    || claim instanceof Step.Fault
+                    || claim instanceof Step.Processes
+                    || claim instanceof Step.Clock
+                    || (staggered && claim instanceof Undelivered)) {
+                if (staggered
+                        || last == null
+                        || !isCell(last)
+                        || !isCell(claim)
+                        || place(last) >= place(claim)
+                        || !moment(last).equals(moment(claim))) {
+                    rows.add(new ArrayList<>());
+                }
+                rows.get(rows.size() - 1).add(claim);
+                last = claim;
+            }
+        }
+        return rows;
+    }
 
-private int place(Claim cell) { return columns.indexOf(column((OfTransaction) cell)); }
+    private int place(Claim cell) {
+        return columns.indexOf(column((OfTransaction) cell));
+    }
 
-private static String moment(Claim claim) { return SimTime.moment(claim.atNanos()); }
+    private static String moment(Claim claim) {
+        return SimTime.moment(claim.atNanos());
+    }
 
-private static double baseline(Box box) { return box.y() + box.height() / 2 + 5; }
+    private static double baseline(Box box) {
+        return box.y() + box.height() / 2 + 5;
+    }
 
-private void heads() {
-for (int i = 0; i < columns.size(); i++) {
-Box head = box(i, 0, TOP - 6);
-canvas.text(HEAD, Anchor.START, head.x() + 6, 19, TextWidth.cut(columns.get(i), HEAD, head.width() - 12));
-canvas.line(new Style.Paint(Role.MARK, Pen.THIN), Segment.level(head.x(), head.right(), head.bottom()));
-}
-}
+    private void heads() {
+        for (int i = 0; i < columns.size(); i++) {
+            Box head = box(i, 0, TOP - 6);
+            canvas.text(
+                    HEAD,
+                    Anchor.START,
+                    head.x() + 6,
+                    19,
+                    TextWidth.cut(columns.get(i), HEAD, head.width() - 12));
+            canvas.line(
+                    new Style.Paint(Role.MARK, Pen.THIN),
+                    Segment.level(head.x(), head.right(), head.bottom()));
+        }
+    }
 
-/** A fault spans all columns, unless it stops or starts one node that has its own. */
-private void band(Claim fault, Box row) {
-int own = distributed != null && fault instanceof Step.Processes some && some.nodes().size() == 1 ? columns.indexOf(name(distributed) + " at " + some.nodes().get(0)) : -1;
-Box box = own < 0 ? row : box(own, row.y(), row.height());
-String text = narrator.sentence(fault).text();
-canvas.box(new Style.Paint(Role.FAULT, Pen.PALE), box, text);
-canvas.box(new Style.Paint(Role.FAULT, Pen.OUTLINE), box, "");
-canvas.text(TEXT, Anchor.START, box.x() + 6, baseline(box), TextWidth.cut(text, TEXT, box.width() - 12));
-}
+    /** A fault spans all columns, unless it stops or starts one node that has its own. */
+    private void band(Claim fault, Box row) {
+        int own = distributed != null
+                        && fault instanceof Step.Processes some
+                        && some.nodes().size() == 1
+                ? columns.indexOf(name(distributed) + " at " + some.nodes().get(0))
+                : -1;
+        Box box = own < 0 ? row : box(own, row.y(), row.height());
+        String text = narrator.sentence(fault).text();
+        canvas.box(new Style.Paint(Role.FAULT, Pen.PALE), box, text);
+        canvas.box(new Style.Paint(Role.FAULT, Pen.OUTLINE), box, "");
+        canvas.text(
+                TEXT,
+                Anchor.START,
+                box.x() + 6,
+                baseline(box),
+                TextWidth.cut(text, TEXT, box.width() - 12));
+    }
 
-private void cell(OfTransaction claim, Box box) {
-CellSentences.Cell cell = CellSentences.of(claim);
-String prefix = staggered ? claim.who().name() + node(claim) + ": " : "";
-String text = TextWidth.cut(prefix + cell.text(), TEXT, box.width() - 12);
-String note = cell.note();
-Role role = cell.role();
-for (Claim other : story) {
-if (other instanceof SkewedSnapshot skew && skew.commit().equals(claim)) {
-note = "stamped " + SimTime.moment(Math.max(0, ((Committed) skew.commit().step()).time())) + " by " + skew.commit().entry().node();
-} else if (other instanceof Blocked blocked && blocked.first().equals(claim)) {
-note = "blocked for " + SimTime.length(blocked.untilNanos() - blocked.first().atNanos());
-} else if (other instanceof Forgotten lost && lost.step().equals(claim)) {
-note = lost.unflushed() ? "not flushed to the disk" : note;
-role = Role.VIOLATION;
-}
-}
-canvas.add(new Mark.Titled(new Mark.Boxes(new Style.Paint(role, Pen.PALE), List.of(box)), narrator.sentence((Claim) claim).text(), claim.operation().id()));
-canvas.text(TEXT, Anchor.START, box.x() + 6, baseline(box), text);
-if (!note.isEmpty() && TEXT.width(text) + NOTE.width(note) + 20 <= box.width()) { canvas.text(NOTE, Anchor.END, box.right() - 6, baseline(box), note); }
-}
+    private void cell(OfTransaction claim, Box box) {
+        CellSentences.Cell cell = CellSentences.of(claim);
+        String prefix = staggered ? claim.who().name() + node(claim) + ": " : "";
+        String text = TextWidth.cut(prefix + cell.text(), TEXT, box.width() - 12);
+        String note = cell.note();
+        Role role = cell.role();
+        for (Claim other : story) {
+            if (other instanceof SkewedSnapshot skew && skew.commit().equals(claim)) {
+                note = "stamped "
+                        + SimTime.moment(Math.max(0, ((Committed) skew.commit().step()).time()))
+                        + " by " + skew.commit().entry().node();
+            } else if (other instanceof Blocked blocked && blocked.first().equals(claim)) {
+                note = "blocked for "
+                        + SimTime.length(blocked.untilNanos() - blocked.first().atNanos());
+            } else if (other instanceof Forgotten lost && lost.step().equals(claim)) {
+                note = lost.unflushed() ? "not flushed to the disk" : note;
+                role = Role.VIOLATION;
+            }
+        }
+        canvas.add(new Mark.Titled(
+                new Mark.Boxes(new Style.Paint(role, Pen.PALE), List.of(box)),
+                narrator.sentence((Claim) claim).text(),
+                claim.operation().id()));
+        canvas.text(TEXT, Anchor.START, box.x() + 6, baseline(box), text);
+        if (!note.isEmpty() && TEXT.width(text) + NOTE.width(note) + 20 <= box.width()) {
+            canvas.text(NOTE, Anchor.END, box.right() - 6, baseline(box), note);
+        }
+    }
 }

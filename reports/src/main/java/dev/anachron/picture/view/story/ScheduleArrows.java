@@ -1,91 +1,132 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.picture.model.Shape;
-
-import dev.anachron.picture.model.Box;
-import dev.anachron.picture.layout.Canvas;
 import dev.anachron.explain.Claim;
-import dev.anachron.trace.JournalEntry;
-import java.util.List;
-import java.util.Map;
-import dev.anachron.picture.model.Mark;
-import java.util.Objects;
-import java.util.Optional;
-import dev.anachron.picture.model.Pen;
-import dev.anachron.picture.model.Position;
-import java.util.function.Predicate;
-import dev.anachron.picture.model.Segment;
-import dev.anachron.picture.model.Style;
-
-import dev.anachron.spi.internal.TransactionStep.Waited;
-import dev.anachron.spi.internal.TransactionStep.Prepared;
-import dev.anachron.spi.internal.TransactionStep.Voted;
-import dev.anachron.spi.internal.TransactionStep.Committed;
-import dev.anachron.spi.internal.TransactionStep.Applied;
-import dev.anachron.spi.internal.TransactionStep.CommitIgnored;
-import dev.anachron.spi.internal.TransactionStep.PresumedAbort;
-import dev.anachron.spi.internal.TransactionStep.RolledBack;
+import dev.anachron.explain.TransactionClaim.Dependency;
+import dev.anachron.explain.TransactionClaim.DirtyRead;
+import dev.anachron.explain.TransactionClaim.NoSerialOrder;
 import dev.anachron.explain.TransactionClaim.Took;
 import dev.anachron.explain.TransactionClaim.Undelivered;
-import dev.anachron.explain.TransactionClaim.Dependency;
-import dev.anachron.explain.TransactionClaim.NoSerialOrder;
-import dev.anachron.explain.TransactionClaim.DirtyRead;
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.model.Style;
+import dev.anachron.spi.internal.TransactionStep.Applied;
+import dev.anachron.spi.internal.TransactionStep.CommitIgnored;
+import dev.anachron.spi.internal.TransactionStep.Committed;
+import dev.anachron.spi.internal.TransactionStep.Prepared;
+import dev.anachron.spi.internal.TransactionStep.PresumedAbort;
+import dev.anachron.spi.internal.TransactionStep.RolledBack;
+import dev.anachron.spi.internal.TransactionStep.Voted;
+import dev.anachron.spi.internal.TransactionStep.Waited;
+import dev.anachron.trace.JournalEntry;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The arrows between the cells of a {@link Schedule}: dependencies, waits, and the messages of two-phase commit. */
 record ScheduleArrows(Canvas canvas, Map<Took, Box> boxes) {
-void draw(List<Claim> story) {
-for (Claim claim : story) {
-if (claim instanceof NoSerialOrder order) { order.cycle().forEach(edge -> arrow(edge.from(), edge.to(), role(edge)));
-} else if (claim instanceof DirtyRead dirty) { arrow(dirty.write(), dirty.read(), Role.VIOLATION);
-} else if (claim instanceof Took took && took.step() instanceof Waited wait) {
-wait.blockers().forEach(blocker -> lastBefore(took, entry -> wait.held() && entry.attempt().equals(blocker) && entry.actions().stream().anyMatch(action -> action.key().equals(wait.target())))
-.ifPresent(holder -> arrow(took, holder, Role.INDETERMINATE)));
-} else if (claim instanceof Took took ) { messages(took, story);
-} else if (claim instanceof Undelivered lost ) { lost(lost); }
-}
-}
+    void draw(List<Claim> story) {
+        for (Claim claim : story) {
+            if (claim instanceof NoSerialOrder order) {
+                order.cycle().forEach(edge -> arrow(edge.from(), edge.to(), role(edge)));
+            } else if (claim instanceof DirtyRead dirty) {
+                arrow(dirty.write(), dirty.read(), Role.VIOLATION);
+            } else if (claim instanceof Took took && took.step() instanceof Waited wait) {
+                wait.blockers()
+                        .forEach(blocker -> lastBefore(
+                                        took,
+                                        entry -> wait.held()
+                                                && entry.attempt().equals(blocker)
+                                                && entry.actions().stream()
+                                                        .anyMatch(action ->
+                                                                action.key().equals(wait.target())))
+                                .ifPresent(holder -> arrow(took, holder, Role.INDETERMINATE)));
+            } else if (claim instanceof Took took) {
+                messages(took, story);
+            } else if (claim instanceof Undelivered lost) {
+                lost(lost);
+            }
+        }
+    }
 
-static Role role(Dependency edge) { return edge.kind() == Dependency.Kind.MISSED ? Role.VIOLATION : Role.MARK; }
+    static Role role(Dependency edge) {
+        return edge.kind() == Dependency.Kind.MISSED ? Role.VIOLATION : Role.MARK;
+    }
 
-/** A vote answers the request to prepare, a commit needs every vote, and a participant acts on the decision. */
-private void messages(Took took, List<Claim> story) {
-JournalEntry own = took.entry();
-for (Took earlier : boxes.keySet()) {
-JournalEntry entry = earlier.entry();
-boolean leadsHere = (entry.is(Prepared.class) && own.is(Voted.class)) || (entry.is(Voted.class) && own.is(Committed.class))
-|| (entry.is(Committed.class) && (own.is(Applied.class) || own.is(CommitIgnored.class)))
-|| (own.is(RolledBack.class) && entry.step() instanceof PresumedAbort abort && abort.participant().equals(own.node()));
-if (leadsHere && entry.attempt().equals(own.attempt()) && entry.isBefore(own)
-&& story.stream().noneMatch(claim -> claim instanceof Undelivered lost && lost.step().equals(earlier) && lost.message().to().equals(own.node()))) { arrow(earlier, took, Role.MARK); }
-}
-}
+    /** A vote answers the request to prepare, a commit needs every vote, and a participant acts on the decision. */
+    private void messages(Took took, List<Claim> story) {
+        JournalEntry own = took.entry();
+        for (Took earlier : boxes.keySet()) {
+            JournalEntry entry = earlier.entry();
+            boolean leadsHere = (entry.is(Prepared.class) && own.is(Voted.class))
+                    || (entry.is(Voted.class) && own.is(Committed.class))
+                    || (entry.is(Committed.class)
+                            && (own.is(Applied.class) || own.is(CommitIgnored.class)))
+                    || (own.is(RolledBack.class)
+                            && entry.step() instanceof PresumedAbort abort
+                            && abort.participant().equals(own.node()));
+            if (leadsHere
+                    && entry.attempt().equals(own.attempt())
+                    && entry.isBefore(own)
+                    && story.stream()
+                            .noneMatch(claim -> claim instanceof Undelivered lost
+                                    && lost.step().equals(earlier)
+                                    && lost.message().to().equals(own.node()))) {
+                arrow(earlier, took, Role.MARK);
+            }
+        }
+    }
 
-private Optional<Took> lastBefore(Took took, Predicate<JournalEntry> fits) {
-return boxes.keySet().stream().filter(one -> one.entry().isBefore(took.entry()) && fits.test(one.entry())).reduce((one, later) -> later);
-}
+    private Optional<Took> lastBefore(Took took, Predicate<JournalEntry> fits) {
+        return boxes.keySet().stream()
+                .filter(one -> one.entry().isBefore(took.entry()) && fits.test(one.entry()))
+                .reduce((one, later) -> later);
+    }
 
-private void lost(Undelivered lost) {
-Box from = box(lost.step());
-boolean rightwards = boxes.keySet().stream().anyMatch(one -> one.entry().node().equals(lost.message().to()) && box(one).x() > from.x());
-double x = rightwards ? from.right() : from.x();
-Position end = new Position(x + (rightwards ? 28 : -28), middle(from) + 4);
-canvas.line(new Style.Paint(Role.VIOLATION, Pen.OUTLINE), Segment.between(new Position(x, middle(from) + 4), end));
-canvas.add(new Mark.Dots(new Style.Paint(Role.VIOLATION, Pen.THICK), Shape.CROSS, 11, List.of(end)), "lost");
-}
+    private void lost(Undelivered lost) {
+        Box from = box(lost.step());
+        boolean rightwards = boxes.keySet().stream()
+                .anyMatch(one ->
+                        one.entry().node().equals(lost.message().to()) && box(one).x() > from.x());
+        double x = rightwards ? from.right() : from.x();
+        Position end = new Position(x + (rightwards ? 28 : -28), middle(from) + 4);
+        canvas.line(
+                new Style.Paint(Role.VIOLATION, Pen.OUTLINE),
+                Segment.between(new Position(x, middle(from) + 4), end));
+        canvas.add(
+                new Mark.Dots(
+                        new Style.Paint(Role.VIOLATION, Pen.THICK), Shape.CROSS, 11, List.of(end)),
+                "lost");
+    }
 
-private void arrow(Took source, Took target, Role role) {
-Box from = box(source);
-Box to = box(target);
-if (from.x() != to.x()) {
-boolean rightwards = from.x() < to.x();
-Segment line = new Segment(rightwards ? from.right() : from.x(), middle(from), rightwards ? to.x() : to.right(), middle(to));
-canvas.line(new Style.Paint(role, Pen.OUTLINE), line);
-canvas.head(new Style.Paint(role, Pen.FULL), line);
-}
-}
+    private void arrow(Took source, Took target, Role role) {
+        Box from = box(source);
+        Box to = box(target);
+        if (from.x() != to.x()) {
+            boolean rightwards = from.x() < to.x();
+            Segment line = new Segment(
+                    rightwards ? from.right() : from.x(),
+                    middle(from),
+                    rightwards ? to.x() : to.right(),
+                    middle(to));
+            canvas.line(new Style.Paint(role, Pen.OUTLINE), line);
+            canvas.head(new Style.Paint(role, Pen.FULL), line);
+        }
+    }
 
-private Box box(Took step) { return Objects.requireNonNull(boxes.get(step)); }
+    private Box box(Took step) {
+        return Objects.requireNonNull(boxes.get(step));
+    }
 
-private static double middle(Box box) { return box.y() + box.height() / 2; }
+    private static double middle(Box box) {
+        return box.y() + box.height() / 2;
+    }
 }

@@ -3,6 +3,7 @@ package dev.anachron.picture.view.story;
 import dev.anachron.explain.Claim;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.report.Judged;
+
 import java.util.List;
 import java.util.Optional;
 

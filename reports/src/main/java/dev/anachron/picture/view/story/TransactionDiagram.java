@@ -1,106 +1,146 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.picture.model.Shape;
-
-import dev.anachron.picture.model.Anchor;
-import dev.anachron.picture.layout.Canvas;
-import dev.anachron.explain.Claim;
-import java.util.stream.Collectors;
-import dev.anachron.picture.model.Drawing;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.report.Judged;
-import dev.anachron.picture.model.Lettering;
-import java.util.List;
-import dev.anachron.picture.model.Mark;
+import dev.anachron.explain.Claim;
 import dev.anachron.explain.Narrator;
-import java.util.Optional;
+import dev.anachron.explain.TransactionClaim;
+import dev.anachron.explain.TransactionClaim.Deadlock;
+import dev.anachron.explain.TransactionClaim.NoSerialOrder;
+import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Position;
-import dev.anachron.picture.model.Segment;
-import dev.anachron.picture.model.Style;
-import dev.anachron.picture.layout.TextWidth;
-import dev.anachron.explain.TransactionClaim;
-
-import dev.anachron.explain.TransactionClaim.NoSerialOrder;
-import dev.anachron.explain.TransactionClaim.DirtyRead;
-import dev.anachron.explain.TransactionClaim.Forgotten;
-import dev.anachron.explain.TransactionClaim.CommittedTwice;
-import dev.anachron.explain.TransactionClaim.Deadlock;
-import dev.anachron.explain.TransactionClaim.Blocked;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.model.Style;
+import dev.anachron.report.Judged;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The steps of transactions in columns, and beside them the cycle that they form . */
 final class TransactionDiagram {
-private static final Lettering HEAD = Lettering.plain(16, true);
+    private static final Lettering HEAD = Lettering.plain(16, true);
 
-private static final double SIDE = 320;
-private static final double RADIUS = 19;
+    private static final double SIDE = 320;
+    private static final double RADIUS = 19;
 
-private final Canvas canvas = new Canvas();
-private final Narrator narrator;
-private final List<Claim> story;
+    private final Canvas canvas = new Canvas();
+    private final Narrator narrator;
+    private final List<Claim> story;
 
-/** A transaction in a cycle, with the arrow to the next one. */
-private record Link(String name, String label, Role role) {}
+    /** A transaction in a cycle, with the arrow to the next one. */
+    private record Link(String name, String label, Role role) {}
 
-private TransactionDiagram(Judged judged, List<Claim> story) {
-this.narrator = new Narrator(judged.dossier());
-this.story = story;
-}
+    private TransactionDiagram(Judged judged, List<Claim> story) {
+        this.narrator = new Narrator(judged.dossier());
+        this.story = story;
+    }
 
-/** Empty for a story about something else. */
-static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
-return story.stream().anyMatch(TransactionClaim.OfTransaction.class::isInstance)
-? Optional.of(new StoryDiagram(new TransactionDiagram(judged, story).wide(), new TransactionDiagram(judged, story).narrow())) : Optional.empty();
-}
+    /** Empty for a story about something else. */
+    static Optional<StoryDiagram> of(Judged judged, List<Claim> story) {
+        return story.stream().anyMatch(TransactionClaim.OfTransaction.class::isInstance)
+                ? Optional.of(new StoryDiagram(
+                        new TransactionDiagram(judged, story).wide(),
+                        new TransactionDiagram(judged, story).narrow()))
+                : Optional.empty();
+    }
 
-private Drawing wide() {
-double side = side(StoryDiagram.WIDE - SIDE, 0);
-double height = new Schedule(canvas, narrator, story, StoryDiagram.WIDE - (side > 0 ? SIDE + 30 : 2)).draw();
-return drawing("diagram wide", StoryDiagram.WIDE, Math.max(side, height));
-}
+    private Drawing wide() {
+        double side = side(StoryDiagram.WIDE - SIDE, 0);
+        double height = new Schedule(
+                        canvas, narrator, story, StoryDiagram.WIDE - (side > 0 ? SIDE + 30 : 2))
+                .draw();
+        return drawing("diagram wide", StoryDiagram.WIDE, Math.max(side, height));
+    }
 
-private Drawing narrow() {
-double height = new Schedule(canvas, narrator, story, StoryDiagram.NARROW).draw();
-return drawing("diagram narrow", StoryDiagram.NARROW, side(0, height + 8));
-}
+    private Drawing narrow() {
+        double height = new Schedule(canvas, narrator, story, StoryDiagram.NARROW).draw();
+        return drawing("diagram narrow", StoryDiagram.NARROW, side(0, height + 8));
+    }
 
-private Drawing drawing(String classes, double width, double height) {
-return canvas.drawing(new Style.Classes(classes), width, height + 2, "", narrator.sentences(story).stream().map(Evidence::text).collect(Collectors.joining(" ")));
-}
+    private Drawing drawing(String classes, double width, double height) {
+        return canvas.drawing(
+                new Style.Classes(classes),
+                width,
+                height + 2,
+                "",
+                narrator.sentences(story).stream()
+                        .map(Evidence::text)
+                        .collect(Collectors.joining(" ")));
+    }
 
-/** Draws the cycle, if there is one, and returns its lower end. */
-private double side(double x, double top) {
+    /** Draws the cycle, if there is one, and returns its lower end. */
+    private double side(double x, double top) {
 
-for (Claim claim : story) {
-if (claim instanceof NoSerialOrder order) {
-return cycle("Each must come before the next", order.cycle().stream().map(edge -> new Link(edge.from().who().name(), CellSentences.of(edge), ScheduleArrows.role(edge))).toList(), x, top);
-} else if (claim instanceof Deadlock deadlock) {
-return cycle("Deadlock: each waits for the next", deadlock.waits().stream().map(wait -> new Link(wait.who().name(), CellSentences.waiting(wait), Role.INDETERMINATE)).toList(), x, top);
-}
-}
-return top;
-}
+        for (Claim claim : story) {
+            if (claim instanceof NoSerialOrder order) {
+                return cycle(
+                        "Each must come before the next",
+                        order.cycle().stream()
+                                .map(edge -> new Link(
+                                        edge.from().who().name(),
+                                        CellSentences.of(edge),
+                                        ScheduleArrows.role(edge)))
+                                .toList(),
+                        x,
+                        top);
+            } else if (claim instanceof Deadlock deadlock) {
+                return cycle(
+                        "Deadlock: each waits for the next",
+                        deadlock.waits().stream()
+                                .map(wait -> new Link(
+                                        wait.who().name(),
+                                        CellSentences.waiting(wait),
+                                        Role.INDETERMINATE))
+                                .toList(),
+                        x,
+                        top);
+            }
+        }
+        return top;
+    }
 
-/** The transactions below each other, with an arrow back from the last to the first. */
-private double cycle(String title, List<Link> links, double left, double top) {
-canvas.text(HEAD, Anchor.START, left, top + 19, title);
-double step = Math.max(54, Math.min(96, 300.0 / links.size()));
-double x = left + 46;
-double first = top + 58;
-for (int i = 0; i < links.size(); i++) {
-Link link = links.get(i);
-double y = first + i * step;
-canvas.add(new Mark.Dots(new Style.Paint(Role.FAINT, Pen.PALE), Shape.CIRCLE, 2 * RADIUS, List.of(new Position(x, y))));
-canvas.text(HEAD, Anchor.MIDDLE, x, y + 6, link.name());
-Lettering look = Lettering.of(14, true, link.role() == Role.VIOLATION ? Role.VIOLATION : Role.MARK);
-canvas.text(look, Anchor.START, x + 16, y + step / 2 + 5, TextWidth.cut(link.label(), look, SIDE - 64));
-double turn = y + step * 0.7;
-List<Segment> lines = i + 1 < links.size() ? List.of(new Segment(x, y + RADIUS, x, y + step - RADIUS))
-: List.of(new Segment(x, y + RADIUS, x, turn), Segment.level(x, left + 4, turn), new Segment(left + 4, turn, left + 4, first), Segment.level(left + 4, x - RADIUS, first));
-canvas.add(new Mark.Lines(new Style.Paint(link.role(), Pen.OUTLINE), lines));
-canvas.head(new Style.Paint(link.role(), Pen.FULL), lines.get(lines.size() - 1));
-}
-return first + (links.size() - 0.25) * step;
-}
+    /** The transactions below each other, with an arrow back from the last to the first. */
+    private double cycle(String title, List<Link> links, double left, double top) {
+        canvas.text(HEAD, Anchor.START, left, top + 19, title);
+        double step = Math.max(54, Math.min(96, 300.0 / links.size()));
+        double x = left + 46;
+        double first = top + 58;
+        for (int i = 0; i < links.size(); i++) {
+            Link link = links.get(i);
+            double y = first + i * step;
+            canvas.add(new Mark.Dots(
+                    new Style.Paint(Role.FAINT, Pen.PALE),
+                    Shape.CIRCLE,
+                    2 * RADIUS,
+                    List.of(new Position(x, y))));
+            canvas.text(HEAD, Anchor.MIDDLE, x, y + 6, link.name());
+            Lettering look = Lettering.of(
+                    14, true, link.role() == Role.VIOLATION ? Role.VIOLATION : Role.MARK);
+            canvas.text(
+                    look,
+                    Anchor.START,
+                    x + 16,
+                    y + step / 2 + 5,
+                    TextWidth.cut(link.label(), look, SIDE - 64));
+            double turn = y + step * 0.7;
+            List<Segment> lines = i + 1 < links.size()
+                    ? List.of(new Segment(x, y + RADIUS, x, y + step - RADIUS))
+                    : List.of(
+                            new Segment(x, y + RADIUS, x, turn),
+                            Segment.level(x, left + 4, turn),
+                            new Segment(left + 4, turn, left + 4, first),
+                            Segment.level(left + 4, x - RADIUS, first));
+            canvas.add(new Mark.Lines(new Style.Paint(link.role(), Pen.OUTLINE), lines));
+            canvas.head(new Style.Paint(link.role(), Pen.FULL), lines.get(lines.size() - 1));
+        }
+        return first + (links.size() - 0.25) * step;
+    }
 }

@@ -1,20 +1,19 @@
 package dev.anachron.picture.view.story;
 
+import dev.anachron.base.NodeId;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Narrator;
+import dev.anachron.picture.model.Role;
+import dev.anachron.report.Judged;
 import dev.anachron.spi.Fact;
 
 import java.util.Comparator;
-import java.util.stream.IntStream;
-import dev.anachron.report.Judged;
 import java.util.List;
-import dev.anachron.explain.Narrator;
-import dev.anachron.base.NodeId;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-
-import dev.anachron.picture.model.Role;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Claims;
 
 /** The versions of the replicas, and the sets of them that were asked. */
 final class VersionDiagram {
@@ -31,7 +30,9 @@ final class VersionDiagram {
             return Optional.empty();
         }
         VersionRows maker = new VersionRows(claims, new Narrator(judged.dossier()));
-        List<VersionRow> rows = shortened(story.stream().flatMap(claim -> Stream.ofNullable(maker.of(claim))).toList());
+        List<VersionRow> rows = shortened(story.stream()
+                .flatMap(claim -> Stream.ofNullable(maker.of(claim)))
+                .toList());
         // In a large cluster, the nodes that did something alone come first.
         List<NodeId> nodes = rows.stream()
                 .sorted(Comparator.comparingInt(row -> row.cells().size()))
@@ -42,7 +43,9 @@ final class VersionDiagram {
                 .toList();
         return nodes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new StoryDiagram(new VersionGrid(rows, nodes).wide(), new VersionGrid(rows, nodes).narrow()));
+                : Optional.of(new StoryDiagram(
+                        new VersionGrid(rows, nodes).wide(),
+                        new VersionGrid(rows, nodes).narrow()));
     }
 
     /** Lanes show better how one copy lagged behind another. */
@@ -50,15 +53,20 @@ final class VersionDiagram {
         if (claim instanceof Copy.Made made) {
             return made.noted().fact() instanceof Fact.Written && story.has(Copy.Gone.class);
         }
-        return (claim instanceof Copy.OfVersions && !(claim instanceof Copy.Confirmed)) || claim instanceof Copy.Decided || claim instanceof Copy.Merged
-                || claim instanceof Copy.Unsaved || claim instanceof Copy.Executed || claim instanceof Copy.Believed;
+        return (claim instanceof Copy.OfVersions && !(claim instanceof Copy.Confirmed))
+                || claim instanceof Copy.Decided
+                || claim instanceof Copy.Merged
+                || claim instanceof Copy.Unsaved
+                || claim instanceof Copy.Executed
+                || claim instanceof Copy.Believed;
     }
 
     /** Keeps the first row and the last one, and of the others those that say most. */
     private static List<VersionRow> shortened(List<VersionRow> all) {
         return IntStream.range(0, all.size())
                 .boxed()
-                .sorted(Comparator.comparingInt(i -> i == 0 || i == all.size() - 1 ? 0 : rank(all.get(i), all.get(i - 1))))
+                .sorted(Comparator.comparingInt(
+                        i -> i == 0 || i == all.size() - 1 ? 0 : rank(all.get(i), all.get(i - 1))))
                 .limit(ROWS_AT_MOST)
                 .sorted()
                 .map(all::get)

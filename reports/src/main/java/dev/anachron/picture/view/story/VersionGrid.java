@@ -1,25 +1,25 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.picture.model.Anchor;
+import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
-import java.util.stream.Collectors;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Lettering;
-import java.util.List;
-import dev.anachron.base.NodeId;
+import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Pen;
-import dev.anachron.base.SimTime;
-import dev.anachron.picture.layout.TextWidth;
-
-import dev.anachron.picture.view.story.VersionRow.Cell;
-import dev.anachron.picture.view.story.VersionRow.Arrow;
+import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
-import dev.anachron.picture.model.Mark;
-import dev.anachron.picture.model.Position;
-import dev.anachron.picture.model.Box;
-import dev.anachron.picture.model.Segment;
+import dev.anachron.picture.view.story.VersionRow.Arrow;
+import dev.anachron.picture.view.story.VersionRow.Cell;
+
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Lays out the rows of a {@link VersionDiagram}: a column per node, and time running down. */
 final class VersionGrid {
@@ -54,8 +54,11 @@ final class VersionGrid {
         double step = Math.min(TALLEST_ROW, ROWS_HEIGHT / rows.size());
         double height = HEAD + step * rows.size();
         for (NodeId node : nodes) {
-            canvas.text(NAME, Anchor.MIDDLE, x(node), 17, TextWidth.cut(node.name(), NAME, column - 6));
-            canvas.line(new Style.Paint(Role.FAINT, Pen.THIN), new Segment(x(node), HEAD - 2, x(node), height));
+            canvas.text(
+                    NAME, Anchor.MIDDLE, x(node), 17, TextWidth.cut(node.name(), NAME, column - 6));
+            canvas.line(
+                    new Style.Paint(Role.FAINT, Pen.THIN),
+                    new Segment(x(node), HEAD - 2, x(node), height));
         }
         for (int i = 0; i < rows.size(); i++) {
             wideRow(rows.get(i), HEAD + step * (i + 0.5));
@@ -71,13 +74,20 @@ final class VersionGrid {
         double width = Math.min(WIDEST_CELL, column - 3 * FRAME);
         row.cells().stream()
                 .filter(cell -> nodes.contains(cell.node()))
-                .forEach(cell -> cell(cell, "", new Box(x(cell.node()) - width / 2, y - CELL / 2, width, CELL)));
+                .forEach(cell -> cell(
+                        cell, "", new Box(x(cell.node()) - width / 2, y - CELL / 2, width, CELL)));
         // Neighbours in a quorum share one frame.
         int from = 0;
         for (int i = 0; i <= nodes.size(); i++) {
             if (i == nodes.size() || !row.quorum().contains(nodes.get(i))) {
                 if (from < i) {
-                    frame(row, new Box(x(nodes.get(from)) - width / 2, y - CELL / 2, width + column * (i - 1 - from), CELL));
+                    frame(
+                            row,
+                            new Box(
+                                    x(nodes.get(from)) - width / 2,
+                                    y - CELL / 2,
+                                    width + column * (i - 1 - from),
+                                    CELL));
                 }
                 from = i + 1;
             }
@@ -94,15 +104,25 @@ final class VersionGrid {
         canvas.add(new Mark.Dots(full, Shape.CIRCLE, 8, List.of(new Position(from, y))));
         List<NodeId> receivers = arrow.to().stream().filter(nodes::contains).toList();
         if (!arrow.delay().isEmpty() && !receivers.isEmpty()) {
-            canvas.text(TIME, Anchor.MIDDLE, from + (x(receivers.get(0)) > from ? column : -column) / 2, y - 9, arrow.delay());
+            canvas.text(
+                    TIME,
+                    Anchor.MIDDLE,
+                    from + (x(receivers.get(0)) > from ? column : -column) / 2,
+                    y - 9,
+                    arrow.delay());
         }
         for (NodeId to : receivers) {
             double end = x(to) + (!arrow.lost() ? 0 : x(to) > from ? -18 : 18);
             Segment line = Segment.level(from, end, y);
-            canvas.line(new Style.Paint(role, arrow.delay().isEmpty() ? Pen.OUTLINE : Pen.DASHED), line);
+            canvas.line(
+                    new Style.Paint(role, arrow.delay().isEmpty() ? Pen.OUTLINE : Pen.DASHED),
+                    line);
             if (arrow.lost()) {
-                canvas.add(new Mark.Lines(new Style.Paint(Role.VIOLATION, Pen.THICK),
-                        List.of(new Segment(end - 7, y - 7, end + 7, y + 7), new Segment(end - 7, y + 7, end + 7, y - 7))));
+                canvas.add(new Mark.Lines(
+                        new Style.Paint(Role.VIOLATION, Pen.THICK),
+                        List.of(
+                                new Segment(end - 7, y - 7, end + 7, y + 7),
+                                new Segment(end - 7, y + 7, end + 7, y - 7))));
             } else {
                 canvas.head(full, line);
             }
@@ -118,7 +138,10 @@ final class VersionGrid {
             canvas.text(TIME, Anchor.START, 0, y + LINE, SimTime.moment(row.atNanos()));
             caption(row, lines, 0, y + 2 * LINE);
             y += LINE * (lines.size() + 1) + 12;
-            List<Cell> cells = nodes.stream().flatMap(node -> row.cells().stream().filter(cell -> cell.node().equals(node))).toList();
+            List<Cell> cells = nodes.stream()
+                    .flatMap(node ->
+                            row.cells().stream().filter(cell -> cell.node().equals(node)))
+                    .toList();
             for (int i = 0; i < cells.size(); i++) {
                 Cell cell = cells.get(i);
                 Box box = new Box(half * (i % 2) + 1.5 * FRAME, y, half - 3 * FRAME, CELL);
@@ -151,7 +174,12 @@ final class VersionGrid {
         double room = box.width() - 2;
         boolean noted = !cell.note().text().isEmpty();
         canvas.box(new Style.Paint(cell.role(), Pen.PALE), box, "");
-        canvas.text(VALUE, Anchor.MIDDLE, middle, box.y() + (noted ? 18 : 26), name + cell.value().fitted(VALUE, room - VALUE.width(name)));
+        canvas.text(
+                VALUE,
+                Anchor.MIDDLE,
+                middle,
+                box.y() + (noted ? 18 : 26),
+                name + cell.value().fitted(VALUE, room - VALUE.width(name)));
         if (noted) {
             canvas.text(NOTE, Anchor.MIDDLE, middle, box.y() + 36, cell.note().fitted(NOTE, room));
         }
@@ -162,7 +190,11 @@ final class VersionGrid {
     }
 
     private Drawing drawing(String classes, double width, double height) {
-        return canvas.drawing(new Style.Classes(classes), width, height, "",
+        return canvas.drawing(
+                new Style.Classes(classes),
+                width,
+                height,
+                "",
                 rows.stream().map(VersionRow::description).collect(Collectors.joining(" ")));
     }
 }

@@ -1,15 +1,14 @@
 package dev.anachron.picture.view.story;
 
-import java.util.stream.Collectors;
-import dev.anachron.picture.model.Lettering;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import org.jspecify.annotations.Nullable;
 import dev.anachron.base.SimTime;
-import java.util.stream.Stream;
 import dev.anachron.picture.layout.TextWidth;
-
+import dev.anachron.picture.model.Lettering;
 import dev.anachron.picture.model.Role;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One moment of a {@link VersionDiagram}.
@@ -18,7 +17,13 @@ import dev.anachron.picture.model.Role;
  * @param quorum the nodes whose answers counted
  * @param arrow null if it shows no message
  */
-record VersionRow(long atNanos, String caption, Role role, List<Cell> cells, List<NodeId> quorum, @Nullable Arrow arrow) {
+record VersionRow(
+        long atNanos,
+        String caption,
+        Role role,
+        List<Cell> cells,
+        List<NodeId> quorum,
+        @Nullable Arrow arrow) {
 
     VersionRow(long atNanos, String caption, Role role, List<Cell> cells) {
         this(atNanos, caption, role, cells, List.of(), null);
@@ -35,7 +40,9 @@ record VersionRow(long atNanos, String caption, Role role, List<Cell> cells, Lis
         }
 
         String fitted(Lettering look, double width) {
-            return look.width(prefix + text) <= width ? prefix + text : TextWidth.cut(text, look, width);
+            return look.width(prefix + text) <= width
+                    ? prefix + text
+                    : TextWidth.cut(text, look, width);
         }
     }
 
@@ -54,15 +61,22 @@ record VersionRow(long atNanos, String caption, Role role, List<Cell> cells, Lis
     Stream<NodeId> nodes() {
         return Stream.concat(
                 cells.stream().map(Cell::node),
-                arrow == null ? Stream.empty() : Stream.concat(Stream.of(arrow.from()), arrow.to().stream()));
+                arrow == null
+                        ? Stream.empty()
+                        : Stream.concat(Stream.of(arrow.from()), arrow.to().stream()));
     }
 
     /** For screen readers. */
     String description() {
         return SimTime.moment(atNanos) + ": " + caption
                 + cells.stream()
-                        .map(cell -> " " + cell.node() + ": " + cell.value().prefix() + cell.value().text()
-                                + (cell.note().text().isEmpty() ? "" : ", " + cell.note().prefix() + cell.note().text()) + ".")
+                        .map(cell -> " " + cell.node() + ": " + cell.value().prefix()
+                                + cell.value().text()
+                                + (cell.note().text().isEmpty()
+                                        ? ""
+                                        : ", " + cell.note().prefix()
+                                                + cell.note().text())
+                                + ".")
                         .collect(Collectors.joining());
     }
 }

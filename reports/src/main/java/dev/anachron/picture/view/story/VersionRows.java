@@ -1,43 +1,40 @@
 package dev.anachron.picture.view.story;
 
-import dev.anachron.picture.layout.TextWidth;
-
-import java.util.Comparator;
-
-import dev.anachron.base.SimTime;
-
 import dev.anachron.base.Command;
-import dev.anachron.spi.Fact;
-import java.util.function.Function;
-import dev.anachron.explain.HeldVersion;
-import java.util.List;
-import dev.anachron.explain.Narrator;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
-import dev.anachron.history.Operation;
-import java.util.Optional;
-import java.util.stream.Stream;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-
-import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.story.VersionRow.Cell;
-import dev.anachron.picture.view.story.VersionRow.Line;
-import dev.anachron.picture.view.story.VersionRow.Arrow;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.Path;
-import dev.anachron.explain.Step;
-import dev.anachron.explain.Stamp;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.HeldVersion;
+import dev.anachron.explain.Narrator;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Stamp;
+import dev.anachron.explain.Step;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.layout.TextWidth;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.view.story.VersionRow.Arrow;
+import dev.anachron.picture.view.story.VersionRow.Cell;
+import dev.anachron.picture.view.story.VersionRow.Line;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent.Noted;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes a row of each claim that shows what replicas held, or why. */
 final class VersionRows {
 
     /** The write that the story follows, one that competes with it, and an older one. */
     private static final Role FOLLOWED = Role.WRITE;
+
     private static final Role RIVAL = Role.THIRD;
     private static final Role OLD = Role.FAINT;
 
@@ -52,17 +49,22 @@ final class VersionRows {
         this.story = story;
         this.narrator = narrator;
         this.stamps = story.all(Copy.Stamped.class).map(Copy.Stamped::stamp).toList();
-        this.followed = story.first(Copy.Replaced.class).map(replaced -> replaced.held().version())
+        this.followed = story.first(Copy.Replaced.class)
+                .map(replaced -> replaced.held().version())
                 .or(() -> story.first(Copy.Made.class).map(made -> made.change().version()))
-                .or(() -> story.first(Conclusion.Lost.class).map(lost -> lost.change().version()))
-                .or(() -> story.first(Conclusion.Stale.class).map(stale -> stale.change().version()))
+                .or(() -> story.first(Conclusion.Lost.class)
+                        .map(lost -> lost.change().version()))
+                .or(() -> story.first(Conclusion.Stale.class)
+                        .map(stale -> stale.change().version()))
                 .or(() -> stamps.stream().map(Stamp::version).findFirst())
-                .or(() -> story.first(Step.Acknowledged.class).map(told -> told.operation().version()))
+                .or(() -> story.first(Step.Acknowledged.class)
+                        .map(told -> told.operation().version()))
                 .orElse(Version.NONE);
     }
 
     /** Null for a claim that adds nothing to the picture. */
-    @Nullable VersionRow of(Claim claim) {
+    @Nullable
+    VersionRow of(Claim claim) {
         if (claim instanceof Copy.OfVersions one) {
             return ofVersions(one);
         } else if (claim instanceof Copy.OfRequest one) {
@@ -70,13 +72,25 @@ final class VersionRows {
         } else if (claim instanceof Copy one) {
             return ofCopy(one);
         } else if (claim instanceof Path.Messages some && isFirstObstacle(some)) {
-            boolean lost = some.end() == Path.End.LOST || some.end() == Path.End.RECEIVER_DOWN || some.end() == Path.End.QUEUE_FULL;
-            String delay = some.tookNanos() > 0 ? "takes " + SimTime.length(some.tookNanos()) : "held up";
-            return message(claim, some.by().size() == 1 ? new Arrow(some.by().get(0), some.to(), lost, lost ? "" : delay) : null);
+            boolean lost = some.end() == Path.End.LOST
+                    || some.end() == Path.End.RECEIVER_DOWN
+                    || some.end() == Path.End.QUEUE_FULL;
+            String delay =
+                    some.tookNanos() > 0 ? "takes " + SimTime.length(some.tookNanos()) : "held up";
+            return message(
+                    claim,
+                    some.by().size() == 1
+                            ? new Arrow(some.by().get(0), some.to(), lost, lost ? "" : delay)
+                            : null);
         } else if (claim instanceof Step.Disturbed late) {
-            return message(claim, new Arrow(late.message().from(), late.message().to()));
-        } else if (claim instanceof Step.Answered || claim instanceof Step.Seen || claim instanceof Step.Completed
-                || (claim instanceof Step.Acknowledged && !story.has(Copy.Made.class) && stamps.isEmpty())) {
+            return message(
+                    claim, new Arrow(late.message().from(), late.message().to()));
+        } else if (claim instanceof Step.Answered
+                || claim instanceof Step.Seen
+                || claim instanceof Step.Completed
+                || (claim instanceof Step.Acknowledged
+                        && !story.has(Copy.Made.class)
+                        && stamps.isEmpty())) {
             return answer(claim, ((Claim.OfOperation) claim).operation());
         }
         return null;
@@ -92,11 +106,16 @@ final class VersionRows {
 
     private VersionRow ofVersions(Copy.OfVersions claim) {
         if (claim instanceof Copy.Stamped stamped) {
-            return told(claim, Role.MARK, List.of(stamped.stamp().node()), node -> cell(node, stamped.stamp()));
+            return told(
+                    claim,
+                    Role.MARK,
+                    List.of(stamped.stamp().node()),
+                    node -> cell(node, stamped.stamp()));
         } else if (claim instanceof Copy.Outnumbered lost) {
             return told(claim, Role.VIOLATION, lost.nodes(), node -> cell(node, lost.winner()));
         } else if (claim instanceof Copy.KeptLast kept) {
-            return told(claim, Role.VIOLATION, List.of(kept.node()), node -> cell(node, kept.last()));
+            return told(
+                    claim, Role.VIOLATION, List.of(kept.node()), node -> cell(node, kept.last()));
         } else if (claim instanceof Copy.Confirmed confirmed) {
             return confirmed(confirmed, confirmed.write());
         } else if (claim instanceof Copy.Heard heard) {
@@ -106,15 +125,20 @@ final class VersionRows {
     }
 
     private @Nullable VersionRow ofCopy(Copy claim) {
-        if (claim instanceof Copy.Made made && made.noted().fact() instanceof Fact.Written write
-                && stamp(write.version()).isEmpty() && !story.has(Copy.Confirmed.class)) {
+        if (claim instanceof Copy.Made made
+                && made.noted().fact() instanceof Fact.Written write
+                && stamp(write.version()).isEmpty()
+                && !story.has(Copy.Confirmed.class)) {
             return told(claim, Role.MARK, List.of(made.noted().node()), node -> cell(node, write));
         } else if (claim instanceof Copy.Replaced replaced) {
             return told(claim, Role.VIOLATION, replaced.nodes(), node -> cell(node, replaced.by()));
         } else if (claim instanceof Copy.Older older && story.has(Copy.Gone.class)) {
             return told(claim, Role.MARK, List.of(older.node()), node -> cell(node, older.older()));
         } else if (claim instanceof Copy.Gone gone) {
-            return gone(claim, gone.nodes(), gone.event() instanceof Noted ? "forgotten" : "not on disk");
+            return gone(
+                    claim,
+                    gone.nodes(),
+                    gone.event() instanceof Noted ? "forgotten" : "not on disk");
         } else if (claim instanceof Copy.Unsaved unsaved) {
             return gone(claim, List.of(unsaved.node()), "crashed");
         } else if (claim instanceof Copy.Decided decided) {
@@ -128,88 +152,169 @@ final class VersionRows {
     private VersionRow ofRequest(Copy.OfRequest claim, Operation operation) {
         Command command = operation.command();
         if (claim instanceof Copy.Executed executed) {
-            return told(claim, executed.again() ? Role.VIOLATION : Role.MARK, List.of(executed.node()),
-                    node -> new Cell(node, FOLLOWED, Line.of(command.text()), Line.of(executed.again() ? "second time" : "first time")));
+            return told(
+                    claim,
+                    executed.again() ? Role.VIOLATION : Role.MARK,
+                    List.of(executed.node()),
+                    node -> new Cell(
+                            node,
+                            FOLLOWED,
+                            Line.of(command.text()),
+                            Line.of(executed.again() ? "second time" : "first time")));
         } else if (claim instanceof Copy.Retried retried) {
             return message(claim, new Arrow(operation.client(), retried.node()));
         } else if (claim instanceof Copy.Believed believed) {
             List<Cell> cells = believed.nodes().stream()
-                    .map(node -> new Cell(node, Role.VIOLATION, value(command, operation.value()), Line.of("Byzantine")))
+                    .map(node -> new Cell(
+                            node,
+                            Role.VIOLATION,
+                            value(command, operation.value()),
+                            Line.of("Byzantine")))
                     .toList();
-            return new VersionRow(claim.atNanos(), sentence(claim), Role.VIOLATION, cells, believed.nodes(), null);
+            return new VersionRow(
+                    claim.atNanos(),
+                    sentence(claim),
+                    Role.VIOLATION,
+                    cells,
+                    believed.nodes(),
+                    null);
         } else if (claim instanceof Copy.Contradicted late) {
-            return told(claim, Role.MARK, late.nodes(), node -> new Cell(node, FOLLOWED, value(command, late.value()), Line.of("too late")));
+            return told(
+                    claim,
+                    Role.MARK,
+                    late.nodes(),
+                    node -> new Cell(
+                            node, FOLLOWED, value(command, late.value()), Line.of("too late")));
         }
-        return told(claim, Role.MARK, List.of(operation.client()), node -> new Cell(node, OLD, Line.of(command.text()), Line.of("timed out")));
+        return told(
+                claim,
+                Role.MARK,
+                List.of(operation.client()),
+                node -> new Cell(node, OLD, Line.of(command.text()), Line.of("timed out")));
     }
 
     private VersionRow confirmed(Copy.Confirmed confirmed, Fact.Written write) {
-        Stream<Cell> counted = confirmed.replicas().stream().map(node -> new Cell(node, FOLLOWED,
-                value(write.command(), write.value()), Line.of(confirmed.hints().contains(node) ? "only a hint" : "confirmed")));
-        return new VersionRow(confirmed.atNanos(),
-                write.client() + "'s " + write.command().text() + " was acknowledged by a write quorum of " + confirmed.replicas().size() + ".",
+        Stream<Cell> counted = confirmed.replicas().stream()
+                .map(node -> new Cell(
+                        node,
+                        FOLLOWED,
+                        value(write.command(), write.value()),
+                        Line.of(confirmed.hints().contains(node) ? "only a hint" : "confirmed")));
+        return new VersionRow(
+                confirmed.atNanos(),
+                write.client() + "'s " + write.command().text()
+                        + " was acknowledged by a write quorum of "
+                        + confirmed.replicas().size() + ".",
                 Role.WRITE,
-                Stream.concat(counted, confirmed.others().stream().map(held -> cell(held, write.command(), ""))).toList(),
-                confirmed.replicas(), null);
+                Stream.concat(
+                                counted,
+                                confirmed.others().stream()
+                                        .map(held -> cell(held, write.command(), "")))
+                        .toList(),
+                confirmed.replicas(),
+                null);
     }
 
     private VersionRow heard(Copy.Heard heard, Operation read) {
         List<NodeId> current = HeldVersion.currentNodes(heard.replicas());
-        
-        return new VersionRow(heard.atNanos(),
+
+        return new VersionRow(
+                heard.atNanos(),
                 result(read) + " from a read quorum of " + heard.replicas().size() + ", in which "
-                        + (current.isEmpty() ? "no replica" : NodeId.list(current)) + " had the write.",
+                        + (current.isEmpty() ? "no replica" : NodeId.list(current))
+                        + " had the write.",
                 isWrong(read) ? Role.VIOLATION : Role.READ,
                 Stream.concat(
-                                heard.replicas().stream().map(held -> cell(held, read.command(), "answered")),
+                                heard.replicas().stream()
+                                        .map(held -> cell(held, read.command(), "answered")),
                                 heard.others().stream().map(held -> cell(held, read.command(), "")))
                         .toList(),
-                HeldVersion.nodes(heard.replicas()), null);
+                HeldVersion.nodes(heard.replicas()),
+                null);
     }
 
     private @Nullable VersionRow answer(Claim claim, Operation operation) {
         NodeId server = operation.servedBy();
-        if (server == null || story.all(Copy.Heard.class).anyMatch(heard -> heard.operation().equals(operation))) {
+        if (server == null
+                || story.all(Copy.Heard.class)
+                        .anyMatch(heard -> heard.operation().equals(operation))) {
             return null;
         }
         Role role = isWrong(operation) ? Role.VIOLATION : Role.MARK;
         if (operation.isRead()) {
-            Role colour = stamp(operation.version()).isPresent() ? colour(operation.version()) : OLD;
-            return new VersionRow(claim.atNanos(), result(operation) + " at " + server + ".", role,
-                    List.of(new Cell(server, colour, value(operation.command(), operation.value()), Line.of("answered"))));
+            Role colour =
+                    stamp(operation.version()).isPresent() ? colour(operation.version()) : OLD;
+            return new VersionRow(
+                    claim.atNanos(),
+                    result(operation) + " at " + server + ".",
+                    role,
+                    List.of(new Cell(
+                            server,
+                            colour,
+                            value(operation.command(), operation.value()),
+                            Line.of("answered"))));
         }
-        Line returned = operation.command().answers() ? new Line("returned ", Value.brief(operation.value())) : Line.of("done");
-        return told(claim, role, List.of(server), node -> new Cell(node, colour(operation.version()), Line.of(operation.command().text()), returned));
+        Line returned = operation.command().answers()
+                ? new Line("returned ", Value.brief(operation.value()))
+                : Line.of("done");
+        return told(
+                claim,
+                role,
+                List.of(server),
+                node -> new Cell(
+                        node,
+                        colour(operation.version()),
+                        Line.of(operation.command().text()),
+                        returned));
     }
 
     private boolean isWrong(Operation operation) {
         return story.first(Conclusion.class)
                 .filter(end -> end instanceof Conclusion.TookEffectLate late
                         ? late.found().equals(operation)
-                        : !(end instanceof Conclusion.Diverged) && end instanceof Claim.OfOperation one && one.operation().equals(operation))
+                        : !(end instanceof Conclusion.Diverged)
+                                && end instanceof Claim.OfOperation one
+                                && one.operation().equals(operation))
                 .isPresent();
     }
 
     private String result(Operation read) {
         String key = read.command().key();
         Line value = value(read.command(), read.value());
-        return read.client() + (read.value().equals(Value.NIL) ? " got no value of " + key : " read " + value.prefix() + TextWidth.brief(value.text(), LETTERS_AT_MOST));
+        return read.client()
+                + (read.value().equals(Value.NIL)
+                        ? " got no value of " + key
+                        : " read " + value.prefix()
+                                + TextWidth.brief(value.text(), LETTERS_AT_MOST));
     }
 
     private VersionRow gone(Claim claim, List<NodeId> nodes, String how) {
-        return told(claim, Role.VIOLATION, nodes, node -> new Cell(node, Role.VIOLATION, Line.of(how), Line.of("")));
+        return told(
+                claim,
+                Role.VIOLATION,
+                nodes,
+                node -> new Cell(node, Role.VIOLATION, Line.of(how), Line.of("")));
     }
 
     private VersionRow message(Claim claim, @Nullable Arrow arrow) {
-        return new VersionRow(claim.atNanos(), sentence(claim), Role.PLAIN, List.of(), List.of(), arrow);
+        return new VersionRow(
+                claim.atNanos(), sentence(claim), Role.PLAIN, List.of(), List.of(), arrow);
     }
 
     private VersionRow merge(Claim claim, NodeId from, NodeId to) {
-        return new VersionRow(claim.atNanos(), sentence(claim), Role.VIOLATION, List.of(), List.of(), new Arrow(from, to));
+        return new VersionRow(
+                claim.atNanos(),
+                sentence(claim),
+                Role.VIOLATION,
+                List.of(),
+                List.of(),
+                new Arrow(from, to));
     }
 
-    private VersionRow told(Claim claim, Role role, List<NodeId> nodes, Function<NodeId, Cell> cell) {
-        return new VersionRow(claim.atNanos(), sentence(claim), role, nodes.stream().map(cell).toList());
+    private VersionRow told(
+            Claim claim, Role role, List<NodeId> nodes, Function<NodeId, Cell> cell) {
+        return new VersionRow(
+                claim.atNanos(), sentence(claim), role, nodes.stream().map(cell).toList());
     }
 
     private String sentence(Claim claim) {
@@ -225,15 +330,25 @@ final class VersionRows {
     }
 
     private Cell cell(NodeId node, Stamp stamp) {
-        Stamp other = stamps.stream().filter(one -> !one.version().equals(stamp.version())).findFirst().orElse(stamp);
-        return new Cell(node, colour(stamp.version()), value(stamp.command(), stamp.value()),
+        Stamp other = stamps.stream()
+                .filter(one -> !one.version().equals(stamp.version()))
+                .findFirst()
+                .orElse(stamp);
+        return new Cell(
+                node,
+                colour(stamp.version()),
+                value(stamp.command(), stamp.value()),
                 new Line(stamp.isTime() ? "timestamp " : "version ", stamp.text(other)));
     }
 
     private Cell cell(NodeId node, Fact.Written write) {
         return stamp(write.version())
                 .map(stamp -> cell(node, stamp))
-                .orElseGet(() -> new Cell(node, colour(write.version()), value(write.command(), write.value()), Line.of("")));
+                .orElseGet(() -> new Cell(
+                        node,
+                        colour(write.version()),
+                        value(write.command(), write.value()),
+                        Line.of("")));
     }
 
     private Cell cell(HeldVersion held, Command command, String note) {
@@ -243,11 +358,19 @@ final class VersionRows {
 
     /** Of a larger set, only the item that the story follows. */
     private Line value(Command command, Value value) {
-        Command change = story.first(Step.Acknowledged.class).map(told -> told.operation().command()).orElse(command);
-        Value item = change instanceof Command.Insert insert ? insert.item() : change instanceof Command.Remove remove ? remove.item() : null;
+        Command change = story.first(Step.Acknowledged.class)
+                .map(told -> told.operation().command())
+                .orElse(command);
+        Value item = change instanceof Command.Insert insert
+                ? insert.item()
+                : change instanceof Command.Remove remove ? remove.item() : null;
         if (item != null && Value.items(value).size() > 2) {
-            return new Line(command.key() + " ", (Value.items(value).contains(item) ? "with " : "without ") + item.text());
+            return new Line(
+                    command.key() + " ",
+                    (Value.items(value).contains(item) ? "with " : "without ") + item.text());
         }
-        return value.equals(Value.NIL) ? Line.of("no value") : new Line(command.key() + " = ", Value.brief(value));
+        return value.equals(Value.NIL)
+                ? Line.of("no value")
+                : new Line(command.key() + " = ", Value.brief(value));
     }
 }

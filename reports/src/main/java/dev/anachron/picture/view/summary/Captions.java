@@ -1,16 +1,14 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.explain.Change;
-
-import dev.anachron.player.CommandLabel;
-import dev.anachron.history.Operation;
-
 import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.explain.Change;
+import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.player.CommandLabel;
 
 import java.util.List;
 import java.util.Map;
@@ -119,12 +117,11 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
                 : call.takes() || call.argument().isEmpty() ? call.key() : brief(call.argument());
     }
 
-
-
-
     /** The caption of a write of which the story does not know when it was lost. */
     String lost(DrawnOperation call) {
-        String what = call.adds() ? "addition" : TitleWords.joined(call.command().function(), " of ", brief(call.argument()));
+        String what = call.adds()
+                ? "addition"
+                : TitleWords.joined(call.command().function(), " of ", brief(call.argument()));
         return "in the end, " + records.name(call.client()) + "’s " + what + " is";
     }
 
@@ -135,10 +132,14 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
         if (command == null) {
             return "entry " + change.version().position();
         } else if (command instanceof Command.Add) {
-            return operation == null || operation.value().equals(Value.NIL) ? "the addition" : operation.value().text();
+            return operation == null || operation.value().equals(Value.NIL)
+                    ? "the addition"
+                    : operation.value().text();
         }
         String argument = CommandLabel.argument(command);
-        return command instanceof Command.Remove ? "the removal" : argument.isEmpty() ? "the " + command.function() : brief(argument);
+        return command instanceof Command.Remove
+                ? "the removal"
+                : argument.isEmpty() ? "the " + command.function() : brief(argument);
     }
 
     /** The text of some values if it is short, or else their number. */

@@ -1,19 +1,17 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.player.Numbers;
-
-import java.util.Collections;
-import java.util.stream.IntStream;
-import java.util.List;
-
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.player.Film;
+import dev.anachron.player.Numbers;
 import dev.anachron.spi.Spelling;
 import dev.anachron.trace.FaultType;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Short names of faults for pictures. */
 final class FaultLabels {
@@ -23,7 +21,9 @@ final class FaultLabels {
 
     /** Whether the fault stops a party. */
     static boolean stops(Film.Fault fault) {
-        return fault.type() == FaultType.PAUSE || fault.type() == FaultType.CRASH || fault.type() == FaultType.POWER_CUT;
+        return fault.type() == FaultType.PAUSE
+                || fault.type() == FaultType.CRASH
+                || fault.type() == FaultType.POWER_CUT;
     }
 
     /** The state of a party that the fault stops. */
@@ -35,7 +35,8 @@ final class FaultLabels {
     static String name(Film film, Film.Fault fault) {
         return switch (fault.type()) {
             case PAUSE, CRASH -> stopped(film, fault) + " " + state(fault);
-            case PARTITION -> link(film, fault).orElse(isOneWay(film, fault) ? "one-way cut" : "network cut");
+            case PARTITION ->
+                link(film, fault).orElse(isOneWay(film, fault) ? "one-way cut" : "network cut");
             case DELAY, SLOWNESS -> or(fault, "slow network");
             case DISK -> or(fault, "disk fault");
             case LOSS -> or(fault, "messages lost");
@@ -92,7 +93,8 @@ final class FaultLabels {
     /** The name with the duration, unless it has a time of its own. */
     static String text(Film film, Film.Fault fault) {
         long length = fault.untilNanos() - fault.atNanos();
-        return name(film, fault) + (length == 0 || fault.type() == FaultType.DELAY ? "" : " for " + span(length));
+        return name(film, fault)
+                + (length == 0 || fault.type() == FaultType.DELAY ? "" : " for " + span(length));
     }
 
     /** {@code 4 s}, {@code 1.5 s}, {@code 14 ms}. */

@@ -1,7 +1,5 @@
 package dev.anachron.picture.view.summary;
 
-import java.util.stream.Stream;
-
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -19,12 +17,12 @@ import dev.anachron.player.Recording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A film as a list of operations and values instead of columns. */
 final class FilmRecords {
     /** Stands for no party or no operation. */
     static final int NONE = -1;
-
 
     private final Recording recording;
     private final Film film;
@@ -112,8 +110,6 @@ final class FilmRecords {
         }
     }
 
-
-
     /** The values that a node had for some time, and their text. */
     record Held(long fromNanos, long toNanos, HeldValues values, String value, Version version) {}
 
@@ -124,8 +120,6 @@ final class FilmRecords {
         this.names = film.parties().stream().map(Film.Party::name).toList();
     }
 
-
-
     Film film() {
         return film;
     }
@@ -134,14 +128,15 @@ final class FilmRecords {
         return calls;
     }
 
-
     Optional<DrawnOperation> call(int id) {
         return calls.stream().filter(one -> one.id() == id).findFirst();
     }
 
     /** The wrong operation and the one that it missed. */
     List<DrawnOperation> calls(PictureSubject subject) {
-        return Stream.of(subject.wrong(), subject.missed()).flatMap(id -> call(id).stream()).toList();
+        return Stream.of(subject.wrong(), subject.missed())
+                .flatMap(id -> call(id).stream())
+                .toList();
     }
 
     /** Whether the film has the events of this moment. */
@@ -212,7 +207,6 @@ final class FilmRecords {
         return List.copyOf(calls);
     }
 
-
     /** The values of an object at a node during a time, each with its stretch. */
     List<Held> held(int party, String key, long fromNanos, long toNanos) {
         return film.interior().holdings().stream()
@@ -242,5 +236,4 @@ final class FilmRecords {
         }
         return held;
     }
-
 }

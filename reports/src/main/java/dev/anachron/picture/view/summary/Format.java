@@ -1,10 +1,11 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.view.summary.SummaryPicture.Caption;
+
 import java.util.List;
 import java.util.stream.Collectors;
-import dev.anachron.picture.view.summary.SummaryPicture.Caption;
 
 /** The sizes of a picture: its width, the distance of lanes, half the height of a bar, and the gap between panels. */
 record Format(double width, double step, double half, double gap) {
@@ -12,17 +13,18 @@ record Format(double width, double step, double half, double gap) {
 
     static final Format NARROW = new Format(358, 36, 11, 6);
 
-        boolean narrow() {
-            return width < 500;
-        }
+    boolean narrow() {
+        return width < 500;
+    }
 
-        Drawing drawing(Canvas canvas, double height, List<Caption> captions) {
-            String description = captions.stream()
-                    .map(one -> (one.text() + " " + one.wrong()).strip())
-                    .collect(Collectors.joining("; "));
-            return canvas.drawing(narrow() ? Styles.NARROW : Styles.WIDE, width, height, "", description);
-        }
-    
+    Drawing drawing(Canvas canvas, double height, List<Caption> captions) {
+        String description = captions.stream()
+                .map(one -> (one.text() + " " + one.wrong()).strip())
+                .collect(Collectors.joining("; "));
+        return canvas.drawing(
+                narrow() ? Styles.NARROW : Styles.WIDE, width, height, "", description);
+    }
+
     /** The space for the names of the parties. */
     double left(FilmRecords records) {
         double names = names(records);
@@ -38,5 +40,4 @@ record Format(double width, double step, double half, double gap) {
                 .max()
                 .orElse(0);
     }
-
 }

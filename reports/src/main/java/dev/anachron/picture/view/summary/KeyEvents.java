@@ -1,44 +1,49 @@
 package dev.anachron.picture.view.summary;
 
-
-import dev.anachron.explain.Claims;
-
-import dev.anachron.explain.CoordinationClaim;
-
-import dev.anachron.player.Film;
-
 import dev.anachron.base.Command;
+import dev.anachron.base.Value;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Step;
+import dev.anachron.history.Operation;
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.player.Film;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent.Noted;
+
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.history.Operation;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.anachron.trace.Trace;
-import dev.anachron.base.Value;
-
-import dev.anachron.explain.Step;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Conclusion;
-import dev.anachron.spi.Fact;
-import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 
 /**
  * The claims of a story, with the operations and messages that they name.
  *
  * @param calls the operations, in the order of time
  */
-record KeyEvents(PictureSubject subject, List<Claim> claims, List<DrawnOperation> calls, MessageCauses messages) {
+record KeyEvents(
+        PictureSubject subject,
+        List<Claim> claims,
+        List<DrawnOperation> calls,
+        MessageCauses messages) {
     /** So few operations are a story themselves. */
     private static final int FEW = 6;
 
-    static KeyEvents of(FilmRecords records, Trace trace, PictureSubject subject, List<Claim> story) {
-        List<Claim> claims = story.stream().filter(claim -> !subject.isTypical() && !isRemark(claim)).toList();
+    static KeyEvents of(
+            FilmRecords records, Trace trace, PictureSubject subject, List<Claim> story) {
+        List<Claim> claims = story.stream()
+                .filter(claim -> !subject.isTypical() && !isRemark(claim))
+                .toList();
         Set<DrawnOperation> calls = new LinkedHashSet<>(records.calls(subject));
-        claims.stream().flatMap(claim -> operations(records, claim)).forEach(one -> records.call(one.id()).ifPresent(calls::add));
+        claims.stream()
+                .flatMap(claim -> operations(records, claim))
+                .forEach(one -> records.call(one.id()).ifPresent(calls::add));
         List<Noted> facts = Stream.concat(
                         new Claims(claims).first(Step.Taken.class).map(Step.Taken::noted).stream(),
                         claims.stream().flatMap(claim -> fact(claim).stream()))
@@ -55,18 +60,27 @@ record KeyEvents(PictureSubject subject, List<Claim> claims, List<DrawnOperation
         // The last panel may also show the answer to its event.
         MessageCauses messages = new MessageCauses(records, trace, untilNanos + Moment.LONG_NANOS);
         facts.forEach(fact -> messages.operation(fact).ifPresent(calls::add));
-        return new KeyEvents(subject, claims, calls.stream().sorted(Comparator.comparing(DrawnOperation::invokedNanos)).toList(), messages);
+        return new KeyEvents(
+                subject,
+                claims,
+                calls.stream()
+                        .sorted(Comparator.comparing(DrawnOperation::invokedNanos))
+                        .toList(),
+                messages);
     }
 
     private static boolean isRemark(Claim claim) {
-        return claim instanceof Conclusion.Furthest || claim instanceof Conclusion.Stalest || claim instanceof Conclusion.LostDuring;
+        return claim instanceof Conclusion.Furthest
+                || claim instanceof Conclusion.Stalest
+                || claim instanceof Conclusion.LostDuring;
     }
 
     private static Stream<Operation> operations(FilmRecords records, Claim claim) {
         if (claim instanceof Step.Belated belated) {
             return Stream.of(belated.operation(), belated.newer());
         } else if (claim instanceof Conclusion.SharedLock shared) {
-            return Stream.ofNullable(shared.update()).flatMap(update -> Stream.of(update.lost(), update.by()));
+            return Stream.ofNullable(shared.update())
+                    .flatMap(update -> Stream.of(update.lost(), update.by()));
         } else if (claim instanceof CoordinationClaim.OldCopy old) {
             return Stream.of(old.operation(), old.write());
         } else if (claim instanceof Copy.Made made) {
@@ -74,7 +88,8 @@ record KeyEvents(PictureSubject subject, List<Claim> claims, List<DrawnOperation
         } else if (claim instanceof Copy.Replaced replaced) {
             return records.calls().stream()
                     .map(DrawnOperation::operation)
-                    .filter(one -> one.version().equals(replaced.by().version()) && one.command().equals(replaced.by().command()));
+                    .filter(one -> one.version().equals(replaced.by().version())
+                            && one.command().equals(replaced.by().command()));
         }
         return claim instanceof Claim.OfOperation one ? Stream.of(one.operation()) : Stream.empty();
     }
@@ -96,13 +111,16 @@ record KeyEvents(PictureSubject subject, List<Claim> claims, List<DrawnOperation
                 .flatMap(sentence -> records.call(sentence.operation()).stream())
                 .distinct()
                 .toList();
-        boolean all = subject.feats().isEmpty() && cited.size() <= 1 && records.calls().size() <= (cited.isEmpty() ? FEW : Panels.AT_MOST);
+        boolean all = subject.feats().isEmpty()
+                && cited.size() <= 1
+                && records.calls().size() <= (cited.isEmpty() ? FEW : Panels.AT_MOST);
         return all ? records.calls() : cited;
     }
 
     /** Whether the story tells of the moment at which a fault struck. */
     boolean tells(Film.Fault fault) {
-        return Stream.<Claim>concat(claims(Step.Fault.class), claims(Step.Processes.class)).anyMatch(one -> one.atNanos() == fault.atNanos());
+        return Stream.<Claim>concat(claims(Step.Fault.class), claims(Step.Processes.class))
+                .anyMatch(one -> one.atNanos() == fault.atNanos());
     }
 
     <C extends Claim> Stream<C> claims(Class<C> kind) {
@@ -155,5 +173,4 @@ record KeyEvents(PictureSubject subject, List<Claim> claims, List<DrawnOperation
                 .map(DrawnOperation::key)
                 .orElse("");
     }
-
 }

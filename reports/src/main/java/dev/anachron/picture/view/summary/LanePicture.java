@@ -1,22 +1,22 @@
 package dev.anachron.picture.view.summary;
 
-
-import dev.anachron.picture.model.Drawing;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.picture.view.summary.SummaryPicture.Caption;
 import dev.anachron.player.Film;
+
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import dev.anachron.picture.view.summary.SummaryPicture.Caption;
 
 /** Draws the whole run as a strip, and below it the moments of its story, with a lane for each party. */
 final class LanePicture {
@@ -66,7 +66,7 @@ final class LanePicture {
 
     Drawing draw(Format format) {
         Canvas canvas = new Canvas();
-        
+
         double left = Math.max(
                 format.left(records),
                 involved.stream()
@@ -74,7 +74,8 @@ final class LanePicture {
                         .mapToDouble(text -> Styles.SMALL.width(text) + 4)
                         .max()
                         .orElse(0));
-        Strip strip = new Strip(records, keyEvents.subject(), keyEvents.calls(), canvas, left, format.width());
+        Strip strip = new Strip(
+                records, keyEvents.subject(), keyEvents.calls(), canvas, left, format.width());
         double top = strip.bottom() + (format.narrow() ? 36 : 32);
         boolean alone = keyEvents
                 .wrong()
@@ -85,7 +86,10 @@ final class LanePicture {
         boolean two = !format.narrow()
                 && panels.stream().anyMatch(one -> !fits(shortened(one, room), one, room));
         double first = top + (format.narrow() ? 44 : 48) + (alone ? 16 : 0) + (two ? LINE : 0);
-        Lanes lanes = Lanes.of(records, keyEvents, ofNodes,
+        Lanes lanes = Lanes.of(
+                records,
+                keyEvents,
+                ofNodes,
                 party -> involved.isEmpty() || involved.contains(party),
                 first,
                 format.step());
@@ -190,19 +194,20 @@ final class LanePicture {
             String name = records.name(party);
             String clock = clock(party, narrow);
             double line = y + (clock.isEmpty() ? 4.5 : -2.5);
-            canvas.text(
-                    Styles.BIG,
-                    0,
-                    line,
-                    name,
-                    Styles.SMALL,
-                    narrow ? "" : role(party));
+            canvas.text(Styles.BIG, 0, line, name, Styles.SMALL, narrow ? "" : role(party));
             if (!clock.isEmpty()) {
                 canvas.text(Styles.SMALL, Anchor.START, 0, y + 13, clock);
             }
         });
         if (lanes.isCut() && !narrow) {
-            canvas.text(Styles.BOLD, Anchor.START, 0, lanes.cutY() + 4.5, lanes.cuts().stream().allMatch(cut -> FaultLabels.isOneWay(records.film(), cut)) ? "one-way cut" : "network cut");
+            canvas.text(
+                    Styles.BOLD,
+                    Anchor.START,
+                    0,
+                    lanes.cutY() + 4.5,
+                    lanes.cuts().stream().allMatch(cut -> FaultLabels.isOneWay(records.film(), cut))
+                            ? "one-way cut"
+                            : "network cut");
         }
     }
 
@@ -289,5 +294,4 @@ final class LanePicture {
                     later);
         }
     }
-
 }

@@ -40,12 +40,17 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
 
     static Lanes of(
             FilmRecords records,
-            KeyEvents keyEvents, NodeMoments ofNodes, Predicate<Integer> shown,
+            KeyEvents keyEvents,
+            NodeMoments ofNodes,
+            Predicate<Integer> shown,
             double top,
             double widest) {
-        List<Integer> parties =
-                parties(records, keyEvents, ofNodes.parties).stream().filter(shown).toList();
-        double step = parties.size() > MANY ? widest * CLOSE : parties.size() <= FEW ? widest * APART : widest;
+        List<Integer> parties = parties(records, keyEvents, ofNodes.parties).stream()
+                .filter(shown)
+                .toList();
+        double step = parties.size() > MANY
+                ? widest * CLOSE
+                : parties.size() <= FEW ? widest * APART : widest;
         NetworkCut sides = NetworkCut.of(records, keyEvents, ofNodes, parties);
         Set<Integer> beyond = sides.beyond();
         List<Integer> near =
@@ -69,8 +74,8 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         return new Lanes(places, cut, sides.faults(), y - step);
     }
 
-
-    private static List<Integer> parties(FilmRecords records, KeyEvents keyEvents, Set<Integer> named) {
+    private static List<Integer> parties(
+            FilmRecords records, KeyEvents keyEvents, Set<Integer> named) {
         Set<Integer> order = new LinkedHashSet<>();
         keyEvents.subject().feats().forEach(feat -> order.add(records.party(feat.node())));
         first(keyEvents).ifPresent(call -> add(order, call, true));
@@ -80,7 +85,9 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         keyEvents.calls().forEach(call -> add(last, call, false));
         named.stream().filter(records::isClient).forEach(last::add);
         last.removeAll(order);
-        List<Integer> nodes = Stream.concat(named.stream(), IntStream.range(0, records.film().parties().size()).boxed())
+        List<Integer> nodes = Stream.concat(
+                        named.stream(),
+                        IntStream.range(0, records.film().parties().size()).boxed())
                 .distinct()
                 .filter(party -> !records.isClient(party))
                 .filter(party -> !order.contains(party) && !last.contains(party))
@@ -113,8 +120,6 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         parties.add(call.client());
     }
 
-
-
     /** The parties from which a fault cuts this one off. */
     static Set<Integer> cutFrom(NodeStates.Grip grip, int from) {
         Set<Integer> beyond = new LinkedHashSet<>();
@@ -142,7 +147,9 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
 
     /** Whether a message meets the cut while it lasts. */
     boolean crosses(DrawnMessage message) {
-        return cuts.stream().anyMatch(cut -> cut.atNanos() <= message.endedNanos() && message.sentNanos() <= cut.untilNanos())
+        return cuts.stream()
+                        .anyMatch(cut -> cut.atNanos() <= message.endedNanos()
+                                && message.sentNanos() <= cut.untilNanos())
                 && (of(message.from()) < cutY) != (of(message.to()) < cutY);
     }
 
@@ -150,14 +157,16 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
     static Set<Integer> beyond(Film film, Film.Fault fault, List<Integer> parties) {
         return film.interior().grips().stream()
                 .filter(grip -> film.faults().get(grip.fault()).equals(fault))
-                .flatMap(grip -> parties.stream().map(party -> otherSide(film, grip, party, parties)))
+                .flatMap(grip ->
+                        parties.stream().map(party -> otherSide(film, grip, party, parties)))
                 .filter(side -> !side.isEmpty())
                 .findFirst()
                 .orElse(Set.of());
     }
 
     /** Clients have no links to each other, so a client is on the other side if it reaches no node of this one. */
-    private static Set<Integer> otherSide(Film film, NodeStates.Grip grip, int from, List<Integer> parties) {
+    private static Set<Integer> otherSide(
+            Film film, NodeStates.Grip grip, int from, List<Integer> parties) {
         Set<Integer> beyond = cutFrom(grip, from);
         List<Integer> near = IntStream.range(0, film.parties().size())
                 .filter(party -> !film.parties().get(party).client() && !beyond.contains(party))
@@ -166,7 +175,8 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         if (!beyond.isEmpty()) {
             parties.stream()
                     .filter(party -> party != from && film.parties().get(party).client())
-                    .filter(client -> cutFrom(grip, client).containsAll(near) && !cutFrom(grip, client).containsAll(cutFrom(grip, from)))
+                    .filter(client -> cutFrom(grip, client).containsAll(near)
+                            && !cutFrom(grip, client).containsAll(cutFrom(grip, from)))
                     .forEach(beyond::add);
         }
         beyond.retainAll(parties);

@@ -1,31 +1,24 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.spi.Request;
-
-
-import dev.anachron.picture.model.Box;
-
-
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import dev.anachron.picture.model.Style;
-
-import java.util.HashSet;
-
-import dev.anachron.picture.view.summary.NamedMessages.Named;
-
 import dev.anachron.base.Command;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.model.Anchor;
+import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.picture.model.Style;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.picture.view.summary.NamedMessages.Named;
+import dev.anachron.spi.Request;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -50,7 +43,8 @@ final class MessageArrows {
     private final Set<Integer> sendersOfLost = new TreeSet<>();
 
     MessageArrows(
-            KeyEvents keyEvents, NodeMoments ofNodes,
+            KeyEvents keyEvents,
+            NodeMoments ofNodes,
             Canvas canvas,
             BrokenTimeAxis axis,
             Lanes lanes,
@@ -63,7 +57,7 @@ final class MessageArrows {
         this.lanes = lanes;
         this.bars = bars;
         this.narrow = narrow;
-        }
+    }
 
     /** Draws the messages that the story names, then those of its clients, and then others while there is room. */
     void draw() {
@@ -83,8 +77,13 @@ final class MessageArrows {
             DrawnMessage message = named.message();
             DrawnOperation call = ofClients.get(message);
             if (isOpen(message)) {
-                Segment line = draw(message, Styles.MESSAGE, call != null && isWrong(message, call));
-                if (labels.add(List.of(message.from(), axis.panel(message.sentNanos()), named.name(), message.fate()))) {
+                Segment line =
+                        draw(message, Styles.MESSAGE, call != null && isWrong(message, call));
+                if (labels.add(List.of(
+                        message.from(),
+                        axis.panel(message.sentNanos()),
+                        named.name(),
+                        message.fate()))) {
                     label(named, line);
                 }
             }
@@ -100,7 +99,9 @@ final class MessageArrows {
         });
         others.stream()
                 .distinct()
-                .filter(one -> isOpen(one) && axis.panel(one.sentNanos()) >= 0 && (one.lost() || axis.panel(one.endedNanos()) >= 0))
+                .filter(one -> isOpen(one)
+                        && axis.panel(one.sentNanos()) >= 0
+                        && (one.lost() || axis.panel(one.endedNanos()) >= 0))
                 .limit(BETWEEN_NODES)
                 .forEach(message -> draw(message, Styles.MINOR_MESSAGE, false));
     }
@@ -116,7 +117,8 @@ final class MessageArrows {
                 && lanes.has(message.to())
                 && message.from() != message.to()
                 && !drawn.contains(message)
-                && (axis.panel(message.sentNanos()) >= 0 || (message.came() && axis.panel(message.endedNanos()) >= 0));
+                && (axis.panel(message.sentNanos()) >= 0
+                        || (message.came() && axis.panel(message.endedNanos()) >= 0));
     }
 
     /** Whether it is the wrong answer, or the request that should have been refused. */
@@ -124,7 +126,9 @@ final class MessageArrows {
         PictureSubject subject = keyEvents.subject();
         return call.id() == subject.wrong()
                 && message.came()
-                && (message.from() == call.client() ? subject.kind().ofRequest() : subject.kind().ofRead() && isAnswer(message, call));
+                && (message.from() == call.client()
+                        ? subject.kind().ofRequest()
+                        : subject.kind().ofRead() && isAnswer(message, call));
     }
 
     private boolean isAnswer(DrawnMessage message, DrawnOperation call) {
@@ -142,7 +146,13 @@ final class MessageArrows {
         canvas.line(wrong ? Styles.MESSAGE.and(Styles.WRONG) : style, line);
         canvas.keepClear(line, wrong);
         if (message.lost()) {
-            canvas.add(new Mark.Dots(Styles.LOST, Shape.CROSS, 8, List.of(new Position(line.endX(), line.endY()))), "lost");
+            canvas.add(
+                    new Mark.Dots(
+                            Styles.LOST,
+                            Shape.CROSS,
+                            8,
+                            List.of(new Position(line.endX(), line.endY()))),
+                    "lost");
             canvas.keepClear(new Box(line.endX(), line.endY(), 0, 0).grown(SHORT, SHORT / 2));
         } else {
             canvas.head(wrong ? Styles.HEAD.and(Styles.WRONG) : Styles.HEAD, line);
@@ -166,9 +176,16 @@ final class MessageArrows {
     }
 
     private void label(Named named, Segment line) {
-        Position at = named.message().lost() ? new Position(line.endX(), line.endY()) : line.middle();
-        canvas.label(Styles.NOTE, Anchor.MIDDLE, at.x(), at.y() + 4.5, Label.Reach.nearby(axis.left().get(0), axis.right()),
-                named.label(), "");
+        Position at =
+                named.message().lost() ? new Position(line.endX(), line.endY()) : line.middle();
+        canvas.label(
+                Styles.NOTE,
+                Anchor.MIDDLE,
+                at.x(),
+                at.y() + 4.5,
+                Label.Reach.nearby(axis.left().get(0), axis.right()),
+                named.label(),
+                "");
     }
 
     private void label(DrawnOperation call, DrawnMessage message, boolean wrong, Segment line) {
@@ -179,7 +196,7 @@ final class MessageArrows {
                 ? keyEvents.missed().map(DrawnOperation::argument).orElse("")
                 : words(call, message);
         boolean numbered = message.from() == call.client() ? !call.locks() : call.locks();
-        
+
         if (bare.isEmpty() || (narrow && !wrong)) {
             return;
         }
@@ -190,7 +207,7 @@ final class MessageArrows {
                 line.middle().x(),
                 line.middle().y() + 4.5,
                 Label.Reach.nearby(left, Math.max(line.endX(), left + axis.width())),
-                bare + (numbered ? token : "") ,
+                bare + (numbered ? token : ""),
                 bare,
                 narrow ? "" : bare);
     }
@@ -200,7 +217,9 @@ final class MessageArrows {
         if (call.isTransaction()) {
             return ""; // its bar has all of it
         }
-        if (asks && !(message.sent().message() instanceof Request) && message.sentNanos() > call.invokedNanos()) {
+        if (asks
+                && !(message.sent().message() instanceof Request)
+                && message.sentNanos() > call.invokedNanos()) {
             return ""; // a later step of a recipe
         }
         if (asks) {
@@ -222,5 +241,4 @@ final class MessageArrows {
         boolean sum = call.adds() && !call.result().isEmpty();
         return call.read() ? Captions.found(call) : sum ? "done: " + call.result() : "done";
     }
-
 }

@@ -1,32 +1,29 @@
 package dev.anachron.picture.view.summary;
 
-
 import dev.anachron.explain.Path;
-
+import dev.anachron.picture.view.summary.DrawnMessage.Fate;
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.spi.Request;
+import dev.anachron.trace.Trace;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Completed;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+import dev.anachron.trace.TraceEvent.TimerFired;
 import java.util.ArrayList;
 import java.util.Comparator;
-import dev.anachron.trace.TraceEvent.Delivered;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.trace.TraceEvent.Noted;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.anachron.spi.Request;
-import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.anachron.trace.Trace;
-import dev.anachron.trace.TraceEvent;
-
-import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
-import dev.anachron.picture.view.summary.DrawnMessage.Fate;
-import dev.anachron.trace.TraceEvent.Dropped;
-import dev.anachron.trace.TraceEvent.TimerFired;
-import dev.anachron.trace.TraceEvent.Completed;
+import org.jspecify.annotations.Nullable;
 
 /** The messages of a film, connected by the causes that the trace gives them. */
 final class MessageCauses {
@@ -70,17 +67,27 @@ final class MessageCauses {
             } else if (event instanceof Completed end) {
                 completions.put(end.operation(), end.cause());
                 answered.put(end.cause(), end.operation());
-                delivery(end.cause()).ifPresent(answer -> answered.put(answer.sent().cause(), end.operation()));
+                delivery(end.cause())
+                        .ifPresent(answer -> answered.put(answer.sent().cause(), end.operation()));
             }
         }
-        underWay.values().forEach(sent -> add(sent, records.film().endNanos(), Fate.UNDER_WAY, TraceEvent.NO_INPUT));
+        underWay.values()
+                .forEach(sent ->
+                        add(sent, records.film().endNanos(), Fate.UNDER_WAY, TraceEvent.NO_INPUT));
         messages.sort(Comparator.comparingLong(DrawnMessage::sentNanos));
-        List.of(byInput, byCause, timerCauses, answered).forEach(map -> map.remove(TraceEvent.NO_INPUT));
+        List.of(byInput, byCause, timerCauses, answered)
+                .forEach(map -> map.remove(TraceEvent.NO_INPUT));
     }
 
     private void add(@Nullable Sent sent, long endedNanos, Fate fate, int input) {
         if (sent != null) {
-            DrawnMessage message = new DrawnMessage(sent, records.party(sent.from().name()), records.party(sent.to().name()), endedNanos, fate, input);
+            DrawnMessage message = new DrawnMessage(
+                    sent,
+                    records.party(sent.from().name()),
+                    records.party(sent.to().name()),
+                    endedNanos,
+                    fate,
+                    input);
             messages.add(message);
             byInput.put(input, message);
             byCause.computeIfAbsent(sent.cause(), unused -> new ArrayList<>()).add(message);
@@ -89,7 +96,8 @@ final class MessageCauses {
 
     /** In the order of their sending. */
     Stream<DrawnMessage> sentBetween(long fromNanos, long toNanos) {
-        return messages.stream().filter(one -> one.sentNanos() >= fromNanos && one.sentNanos() <= toNanos);
+        return messages.stream()
+                .filter(one -> one.sentNanos() >= fromNanos && one.sentNanos() <= toNanos);
     }
 
     Optional<DrawnMessage> delivery(int input) {
@@ -104,7 +112,8 @@ final class MessageCauses {
     /** The first of the messages that a claim counts as refused. */
     Optional<DrawnMessage> firstRefused(Path.Refused refused) {
         return trace.reasons().stream()
-                .filter(reason -> reason.atNanos() == refused.atNanos() && refused.by().contains(reason.node()))
+                .filter(reason -> reason.atNanos() == refused.atNanos()
+                        && refused.by().contains(reason.node()))
                 .flatMap(reason -> delivery(reason.cause()).stream())
                 .filter(message -> message.type().equals(refused.type()))
                 .findFirst();
@@ -126,7 +135,8 @@ final class MessageCauses {
                 .filter(one -> one.from() == call.client())
                 .toList();
         List<DrawnMessage> own = all.stream()
-                .filter(one -> one.sent().message() instanceof Request request && request.command().equals(call.command()))
+                .filter(one -> one.sent().message() instanceof Request request
+                        && request.command().equals(call.command()))
                 .toList();
         return own.isEmpty() ? all : own;
     }
@@ -161,13 +171,18 @@ final class MessageCauses {
         Set<List<Object>> kinds = new HashSet<>();
         for (int i = 0; i < effects.size(); i++) {
             for (DrawnMessage next : sentBy(effects.get(i).input())) {
-                if (next.sentNanos() < untilNanos && concerns(next, call) && kinds.add(List.of(next.from(), next.to(), next.type()))) {
+                if (next.sentNanos() < untilNanos
+                        && concerns(next, call)
+                        && kinds.add(List.of(next.from(), next.to(), next.type()))) {
                     effects.add(next);
                 }
             }
         }
-        effects.removeIf(one -> (call.ok() || isBetweenNodes(one)) && !one.lost() && one.endedNanos() > untilNanos);
-        return Stream.concat(rounds(chain(call), untilNanos).stream(), effects.stream()).distinct().toList();
+        effects.removeIf(one ->
+                (call.ok() || isBetweenNodes(one)) && !one.lost() && one.endedNanos() > untilNanos);
+        return Stream.concat(rounds(chain(call), untilNanos).stream(), effects.stream())
+                .distinct()
+                .toList();
     }
 
     /** The message that a node handled, and if that is a reply, the node's question to all and the replies until then. */
@@ -187,10 +202,14 @@ final class MessageCauses {
         Set<DrawnMessage> all = new LinkedHashSet<>(chain);
         for (DrawnMessage link : chain) {
             for (DrawnMessage other : sentBy(link.sent().cause())) {
-                if (isBetweenNodes(other) && other.type().equals(link.type()) && (other.lost() || other.endedNanos() <= untilNanos)) {
+                if (isBetweenNodes(other)
+                        && other.type().equals(link.type())
+                        && (other.lost() || other.endedNanos() <= untilNanos)) {
                     all.add(other);
                     sentBy(other.input()).stream()
-                            .filter(reply -> reply.to() == other.from() && reply.came() && reply.endedNanos() <= untilNanos)
+                            .filter(reply -> reply.to() == other.from()
+                                    && reply.came()
+                                    && reply.endedNanos() <= untilNanos)
                             .forEach(all::add);
                 }
             }
@@ -199,7 +218,9 @@ final class MessageCauses {
     }
 
     private boolean concerns(DrawnMessage message, DrawnOperation call) {
-        return message.from() == call.client() || message.to() == call.client() || isBetweenNodes(message);
+        return message.from() == call.client()
+                || message.to() == call.client()
+                || isBetweenNodes(message);
     }
 
     boolean isBetweenNodes(DrawnMessage message) {

@@ -1,15 +1,13 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.explain.Change;
+import dev.anachron.explain.Copy;
 import dev.anachron.explain.Step;
-
 import dev.anachron.spi.Fact;
-import java.util.Optional;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
-
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.Change;
 
 /**
  * A node that answered without a change.
@@ -19,8 +17,20 @@ import dev.anachron.explain.Change;
 record MissingCopy(int party, Change change, long atNanos, boolean logged) {
     static List<MissingCopy> of(FilmRecords records, KeyEvents keyEvents) {
         return Stream.concat(
-                        keyEvents.claims(Copy.Lacked.class).map(one -> new MissingCopy(records.party(one.node().name()), one.change(), one.atNanos(), false)),
-                        keyEvents.claims(Copy.Behind.class).map(one -> new MissingCopy(records.party(one.node().name()), one.change(), one.atNanos(), one.logged())))
+                        keyEvents
+                                .claims(Copy.Lacked.class)
+                                .map(one -> new MissingCopy(
+                                        records.party(one.node().name()),
+                                        one.change(),
+                                        one.atNanos(),
+                                        false)),
+                        keyEvents
+                                .claims(Copy.Behind.class)
+                                .map(one -> new MissingCopy(
+                                        records.party(one.node().name()),
+                                        one.change(),
+                                        one.atNanos(),
+                                        one.logged())))
                 .toList();
     }
 
@@ -31,7 +41,8 @@ record MissingCopy(int party, Change change, long atNanos, boolean logged) {
     /** Whether the node lacked it at another moment, too: it had no value in between. */
     boolean holdsAt(FilmRecords records, String key, long nanos) {
         return records.hasValues(key)
-                ? records.held(party, key, Math.min(nanos, atNanos), Math.max(nanos, atNanos)).isEmpty()
+                ? records.held(party, key, Math.min(nanos, atNanos), Math.max(nanos, atNanos))
+                        .isEmpty()
                 : nanos <= atNanos && atNanos - nanos <= Moment.LONG_NANOS;
     }
 
@@ -42,12 +53,14 @@ record MissingCopy(int party, Change change, long atNanos, boolean logged) {
                 .or(() -> records.held(party, keyEvents.key(), atNanos, Long.MAX_VALUE).stream()
                         .filter(held -> held.version().equals(change.version()))
                         .findFirst()
-                        .map(held -> (logged ? "executes " + name + " only " : name + " comes ") + FaultLabels.span(held.fromNanos() - atNanos) + " later"))
+                        .map(held -> (logged ? "executes " + name + " only " : name + " comes ")
+                                + FaultLabels.span(held.fromNanos() - atNanos) + " later"))
                 .orElse("");
     }
 
     private static Optional<String> source(KeyEvents keyEvents) {
-        return keyEvents.claims(Step.Answered.class)
+        return keyEvents
+                .claims(Step.Answered.class)
                 .filter(answer -> !keyEvents.has(Copy.Behind.class))
                 .flatMap(answer -> Stream.ofNullable(answer.served()))
                 .filter(served -> !served.how().equals(Fact.Served.OWN_COPY))

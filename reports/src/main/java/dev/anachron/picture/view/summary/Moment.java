@@ -1,7 +1,8 @@
 package dev.anachron.picture.view.summary;
 
-import java.util.List;
 import dev.anachron.base.SimTime;
+
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -11,7 +12,14 @@ import java.util.stream.Stream;
  * @param cry the error in it; empty for none
  * @param who the clients of its transactions, which share a caption
  */
-record Moment(long from, long to, Weight weight, String caption, String place, String cry, List<String> who) {
+record Moment(
+        long from,
+        long to,
+        Weight weight,
+        String caption,
+        String place,
+        String cry,
+        List<String> who) {
     /** The beginning and the end of a longer stretch get separate panels. */
     static final long LONG_NANOS = 40 * SimTime.MILLI;
 
@@ -31,7 +39,9 @@ record Moment(long from, long to, Weight weight, String caption, String place, S
 
     /** The picture itself shows the values of a transaction. */
     String title() {
-        return who.isEmpty() ? caption : who.size() == 1 ? who.get(0) + "’s transaction" : String.join(" and ", who);
+        return who.isEmpty()
+                ? caption
+                : who.size() == 1 ? who.get(0) + "’s transaction" : String.join(" and ", who);
     }
 
     String endOfTitle() {

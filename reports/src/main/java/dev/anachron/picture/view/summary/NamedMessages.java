@@ -1,28 +1,25 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.explain.ConsensusClaim;
-
-import dev.anachron.explain.GeneralsClaim;
-import dev.anachron.base.OralMessage;
-
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.base.DescriptionSearch;
-import dev.anachron.trace.Disturbance;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.function.Predicate;
+import dev.anachron.base.OralMessage;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.GeneralsClaim;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Step;
+import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.TraceEvent.Delivered;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import dev.anachron.picture.view.chart.TitleWords;
-
-import dev.anachron.explain.Step;
-import dev.anachron.explain.Copy;
-import dev.anachron.explain.Claim;
-import dev.anachron.explain.Path;
-import dev.anachron.spi.Fact;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the messages that the claims of a story name, and says what happened to each. */
 record NamedMessages(KeyEvents keyEvents) {
@@ -44,25 +41,36 @@ record NamedMessages(KeyEvents keyEvents) {
                     .flatMap(receiver -> first(some, receiver).stream())
                     .map(message -> new Named(message, name(message), fate(message, some.end())));
         } else if (claim instanceof Path.Refused refused) {
-            return keyEvents.messages().firstRefused(refused).stream().map(message -> new Named(message, name(message), "is refused"));
+            return keyEvents.messages().firstRefused(refused).stream()
+                    .map(message -> new Named(message, name(message), "is refused"));
         } else if (claim instanceof Step.Disturbed disturbed) {
             return delivery(disturbed.message())
-                    .map(message -> new Named(message, name(message), fate(message, disturbed.message().disturbance())));
+                    .map(message -> new Named(
+                            message,
+                            name(message),
+                            fate(message, disturbed.message().disturbance())));
         } else if (claim instanceof Step.Outdated outdated) {
             return delivery(outdated.message())
-                    .map(message -> new Named(message, "outdated " + message.type(), takes(message)));
+                    .map(message ->
+                            new Named(message, "outdated " + message.type(), takes(message)));
         } else if (claim instanceof ConsensusClaim.Miscounted miscounted) {
-            return delivery(miscounted.reply()).map(message -> new Named(message, name(message), "is wrongly counted"));
-        
-        
-        } else if (claim instanceof Step.Stated stated && stated.noted().fact() instanceof Fact.Voted vote) {
+            return delivery(miscounted.reply())
+                    .map(message -> new Named(message, name(message), "is wrongly counted"));
+
+        } else if (claim instanceof Step.Stated stated
+                && stated.noted().fact() instanceof Fact.Voted vote) {
             return keyEvents.messages().sentBy(stated.noted().cause()).stream()
                     .filter(message -> message.sent().to().equals(vote.candidate()))
                     .map(message -> new Named(message, "its vote", ""));
         } else if (claim instanceof GeneralsClaim.Passed passed) {
-            return keyEvents.messages().sentBetween(passed.atNanos(), Long.MAX_VALUE)
+            return keyEvents
+                    .messages()
+                    .sentBetween(passed.atNanos(), Long.MAX_VALUE)
                     .filter(message -> passed.orders().contains(message.sent()))
-                    .map(message -> new Named(message, ((OralMessage) message.sent().message()).plan().text(), ""));
+                    .map(message -> new Named(
+                            message,
+                            ((OralMessage) message.sent().message()).plan().text(),
+                            ""));
         }
         return Stream.empty();
     }
@@ -73,9 +81,13 @@ record NamedMessages(KeyEvents keyEvents) {
 
     /** One message to each receiver stands for all that a claim counts. */
     private Optional<DrawnMessage> first(Path.Messages some, NodeId receiver) {
-        boolean lost = List.of(Path.End.LOST, Path.End.RECEIVER_DOWN, Path.End.QUEUE_FULL).contains(some.end());
-        return keyEvents.messages().sentBetween(some.atNanos(), some.untilNanos())
-                .filter(one -> one.sent().to().equals(receiver) && some.by().contains(one.sent().from()))
+        boolean lost = List.of(Path.End.LOST, Path.End.RECEIVER_DOWN, Path.End.QUEUE_FULL)
+                .contains(some.end());
+        return keyEvents
+                .messages()
+                .sentBetween(some.atNanos(), some.untilNanos())
+                .filter(one -> one.sent().to().equals(receiver)
+                        && some.by().contains(one.sent().from()))
                 .filter(one -> one.lost() == lost && some.types().contains(one.type()))
                 .findFirst();
     }
@@ -86,7 +98,8 @@ record NamedMessages(KeyEvents keyEvents) {
         } else if (message.sent().message() instanceof Response) {
             return "answer";
         }
-        return keyEvents.claims(Copy.Made.class)
+        return keyEvents
+                .claims(Copy.Made.class)
                 .filter(made -> isCopy(message, made))
                 .findFirst()
                 .map(made -> "copy of " + Captions.name(made.change()))
@@ -95,14 +108,17 @@ record NamedMessages(KeyEvents keyEvents) {
 
     /** Heartbeats and invalidations also name a version, but come later or lack its value. */
     private boolean isCopy(DrawnMessage message, Copy.Made made) {
-        Predicate<DrawnMessage> names = one -> DescriptionSearch.saysVersion(one.sent().message(), made.change().version());
+        Predicate<DrawnMessage> names = one -> DescriptionSearch.saysVersion(
+                one.sent().message(), made.change().version());
         if (!names.test(message)) {
             return false;
         }
         return made.noted().fact() instanceof Fact.Written written
                 ? DescriptionSearch.holdsItem(message.sent().message(), written.value())
                 : message.sent().from().equals(made.noted().node())
-                        && keyEvents.messages().sentBetween(0, message.sentNanos() - 1)
+                        && keyEvents
+                                .messages()
+                                .sentBetween(0, message.sentNanos() - 1)
                                 .filter(one -> one.to() == message.to())
                                 .noneMatch(names);
     }

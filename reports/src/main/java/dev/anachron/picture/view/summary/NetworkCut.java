@@ -1,17 +1,17 @@
 package dev.anachron.picture.view.summary;
 
-import java.util.stream.Collectors;
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.picture.view.summary.NamedMessages.Named;
 import dev.anachron.player.Film;
+import dev.anachron.player.NodeStates;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.anachron.player.NodeStates;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeSet;
-
-import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
-import dev.anachron.picture.view.summary.NamedMessages.Named;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A line between lanes that a partition separates.
@@ -21,39 +21,61 @@ import dev.anachron.picture.view.summary.NamedMessages.Named;
  */
 record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
     /** The cut in which a message of the story was lost, or else the one at the time of its error. */
-    static NetworkCut of(FilmRecords records, KeyEvents keyEvents, NodeMoments ofNodes, List<Integer> parties) {
+    static NetworkCut of(
+            FilmRecords records, KeyEvents keyEvents, NodeMoments ofNodes, List<Integer> parties) {
         Map<Film.Fault, Set<Integer>> sides = new LinkedHashMap<>();
         for (NodeStates.Grip grip : records.film().interior().grips()) {
-            sides.put(records.film().faults().get(grip.fault()), beyond(records, keyEvents, grip, parties));
+            sides.put(
+                    records.film().faults().get(grip.fault()),
+                    beyond(records, keyEvents, grip, parties));
         }
         return Stream.of(
-                        ofNodes.named.stream().map(Named::message).filter(DrawnMessage::lost).map(DrawnMessage::endedNanos),
+                        ofNodes.named.stream()
+                                .map(Named::message)
+                                .filter(DrawnMessage::lost)
+                                .map(DrawnMessage::endedNanos),
                         keyEvents.subject().feats().stream().map(PictureSubject.Feat::atNanos),
-                        Stream.concat(keyEvents.wrong().stream(), keyEvents.calls().stream()).map(DrawnOperation::invokedNanos))
+                        Stream.concat(keyEvents.wrong().stream(), keyEvents.calls().stream())
+                                .map(DrawnOperation::invokedNanos))
                 .flatMap(times -> times)
-                .flatMap(at -> sides.entrySet().stream().filter(one -> one.getKey().atNanos() <= at && at <= one.getKey().untilNanos()))
+                .flatMap(at -> sides.entrySet().stream()
+                        .filter(one -> one.getKey().atNanos() <= at
+                                && at <= one.getKey().untilNanos()))
                 .map(Map.Entry::getValue)
                 .filter(side -> !side.isEmpty())
                 .findFirst()
-                .map(side -> new NetworkCut(side, sides.keySet().stream().filter(fault -> side.equals(sides.get(fault))).toList()))
+                .map(side -> new NetworkCut(
+                        side,
+                        sides.keySet().stream()
+                                .filter(fault -> side.equals(sides.get(fault)))
+                                .toList()))
                 .orElse(new NetworkCut(Set.of(), List.of()));
     }
 
     /** Empty if a node reaches both sides, since a line would then cross healthy links. */
-    private static Set<Integer> beyond(FilmRecords records, KeyEvents keyEvents, NodeStates.Grip grip, List<Integer> parties) {
-        List<Integer> nodes = parties.stream().filter(party -> !records.isClient(party)).toList();
+    private static Set<Integer> beyond(
+            FilmRecords records, KeyEvents keyEvents, NodeStates.Grip grip, List<Integer> parties) {
+        List<Integer> nodes =
+                parties.stream().filter(party -> !records.isClient(party)).toList();
         if (nodes.isEmpty()) {
             return Set.of();
         }
         Set<Integer> other = Lanes.cutFrom(grip, nodes.get(0));
         other.retainAll(parties);
-        if (nodes.stream().anyMatch(node -> !other.contains(node) && !Lanes.cutFrom(grip, node).containsAll(other))) {
+        if (nodes.stream()
+                .anyMatch(node ->
+                        !other.contains(node) && !Lanes.cutFrom(grip, node).containsAll(other))) {
             return Set.of();
         }
         for (int client : parties) {
             // A client that reaches all nodes belongs with those that it asks.
-            List<Integer> asked = keyEvents.calls().stream().filter(call -> call.client() == client).map(DrawnOperation::servedBy).toList();
-            if (!asked.isEmpty() && other.containsAll(asked) && Lanes.cutFrom(grip, client).isEmpty()) {
+            List<Integer> asked = keyEvents.calls().stream()
+                    .filter(call -> call.client() == client)
+                    .map(DrawnOperation::servedBy)
+                    .toList();
+            if (!asked.isEmpty()
+                    && other.containsAll(asked)
+                    && Lanes.cutFrom(grip, client).isEmpty()) {
                 other.add(client);
             }
         }

@@ -1,21 +1,19 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.base.OralMessage;
-import dev.anachron.trace.TraceEvent.Sent;
-import java.util.stream.Stream;
-
-import dev.anachron.explain.GeneralsClaim;
-
-import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import java.util.Optional;
-import dev.anachron.trace.TraceEvent;
-
-import dev.anachron.explain.Step;
+import dev.anachron.base.OralMessage;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.GeneralsClaim;
+import dev.anachron.explain.Step;
 import dev.anachron.spi.Fact;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.Noted;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A step of one party that gets a panel.
@@ -28,13 +26,20 @@ record NodeAction(NodeId party, int cause, String does) {
         if (claim instanceof CoordinationClaim.WrongRelease release) {
             return of(release.ended(), "takes a release with the wrong token");
         } else if (claim instanceof GeneralsClaim.Passed passed && differ(passed)) {
-            return of(passed.general(), passed.heard() == null ? "gives different orders" : "passes on another order");
+            return of(
+                    passed.general(),
+                    passed.heard() == null ? "gives different orders" : "passes on another order");
         } else if (claim instanceof CoordinationClaim.Fetched fetched) {
-            return of(fetched.answer(), "fetches the value " + (fetched.watch() ? "with" : "without") + " a watch");
+            return of(
+                    fetched.answer(),
+                    "fetches the value " + (fetched.watch() ? "with" : "without") + " a watch");
         } else if (claim instanceof CoordinationClaim.Connected connected) {
             return of(connected.client(), "connects to " + connected.server().name());
-        } else if (claim instanceof Step.Stated stated && stated.noted().fact() instanceof Fact.SessionEnds end) {
-            return of(stated.noted(), "ends a session after " + FaultLabels.span(end.silentNanos()) + " of silence");
+        } else if (claim instanceof Step.Stated stated
+                && stated.noted().fact() instanceof Fact.SessionEnds end) {
+            return of(
+                    stated.noted(),
+                    "ends a session after " + FaultLabels.span(end.silentNanos()) + " of silence");
         }
         return Optional.empty();
     }
@@ -48,9 +53,12 @@ record NodeAction(NodeId party, int cause, String does) {
     }
 
     private static boolean differ(GeneralsClaim.Passed passed) {
-        return Stream.concat(passed.orders().stream().map(Sent::message), Stream.ofNullable(passed.heard()).map(Delivered::message))
-                .map(order -> ((OralMessage) order).plan())
-                .distinct()
-                .count() > 1;
+        return Stream.concat(
+                                passed.orders().stream().map(Sent::message),
+                                Stream.ofNullable(passed.heard()).map(Delivered::message))
+                        .map(order -> ((OralMessage) order).plan())
+                        .distinct()
+                        .count()
+                > 1;
     }
 }

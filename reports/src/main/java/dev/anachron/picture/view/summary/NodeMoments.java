@@ -1,29 +1,26 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.player.Film;
-
-import dev.anachron.trace.FaultType;
-
-import dev.anachron.explain.Path;
-
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.LinkedHashSet;
-import java.util.List;
 import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.Noted;
-import java.util.Optional;
-import java.util.Set;
-import dev.anachron.trace.TraceEvent;
-
-import dev.anachron.explain.Step;
-import dev.anachron.explain.Copy;
 import dev.anachron.explain.Claim;
-import dev.anachron.spi.Fact;
+import dev.anachron.explain.Copy;
+import dev.anachron.explain.Path;
+import dev.anachron.explain.Step;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.picture.view.summary.Moment.Weight;
 import dev.anachron.picture.view.summary.NamedMessages.Named;
 import dev.anachron.picture.view.summary.PictureSubject.Feat;
+import dev.anachron.player.Film;
+import dev.anachron.spi.Fact;
+import dev.anachron.trace.FaultType;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Noted;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The moments at which nodes act in a story, with the messages and the parties that belong to them. */
 final class NodeMoments {
@@ -46,14 +43,21 @@ final class NodeMoments {
         keyEvents.claims().forEach(this::addAction);
         keyEvents.claims().forEach(this::addMessages);
         keyEvents.claims(Step.Processes.class).forEach(this::addStop);
-        records.film().faults().stream().filter(fault -> fault.type() == FaultType.POWER_CUT && keyEvents.tells(fault)).forEach(this::addPowerCut);
+        records.film().faults().stream()
+                .filter(fault -> fault.type() == FaultType.POWER_CUT && keyEvents.tells(fault))
+                .forEach(this::addPowerCut);
     }
 
     private void addFeats() {
         long free = 0;
         for (Feat feat : keyEvents.subject().feats()) {
             Moment act = act(feat.atNanos(), feat.cause(), feat.caption());
-            moments.add(new Moment(Math.min(feat.atNanos(), Math.max(act.from(), free)), act.to(), Weight.PROOF, act.caption(), feat.wrong()));
+            moments.add(new Moment(
+                    Math.min(feat.atNanos(), Math.max(act.from(), free)),
+                    act.to(),
+                    Weight.PROOF,
+                    act.caption(),
+                    feat.wrong()));
             free = act.to() + 2 * Panels.NEAR;
         }
     }
@@ -69,26 +73,39 @@ final class NodeMoments {
     }
 
     private void addAction(Claim claim) {
-        NodeAction.of(claim).ifPresent(action -> moments.add(act(claim.atNanos(), action.cause(), names(List.of(action.party())) + " " + action.does())));
+        NodeAction.of(claim)
+                .ifPresent(action -> moments.add(act(
+                        claim.atNanos(),
+                        action.cause(),
+                        names(List.of(action.party())) + " " + action.does())));
     }
 
     private void addElection(Noted noted) {
-        if (noted.fact() instanceof Fact.Role role && role.leads() && changesLeader(noted.atNanos())) {
-            String without = keyEvents.claims(Copy.ElectedWithout.class)
-                    .filter(one -> one.node().equals(noted.node()) && one.atNanos() == noted.atNanos())
+        if (noted.fact() instanceof Fact.Role role
+                && role.leads()
+                && changesLeader(noted.atNanos())) {
+            String without = keyEvents
+                    .claims(Copy.ElectedWithout.class)
+                    .filter(one ->
+                            one.node().equals(noted.node()) && one.atNanos() == noted.atNanos())
                     .findFirst()
                     .map(one -> "without " + Captions.name(one.change()))
                     .orElse("leader");
-            moments.add(act(noted.atNanos(), noted.cause(), names(List.of(noted.node())) + " is elected " + without));
+            moments.add(act(
+                    noted.atNanos(),
+                    noted.cause(),
+                    names(List.of(noted.node())) + " is elected " + without));
         }
     }
 
     /** An election before the first operation matters only while an earlier leader goes on. */
     private boolean changesLeader(long atNanos) {
-        long firstNanos = keyEvents.calls().isEmpty() ? 0 : keyEvents.calls().get(0).invokedNanos();
+        long firstNanos =
+                keyEvents.calls().isEmpty() ? 0 : keyEvents.calls().get(0).invokedNanos();
         return keyEvents.subject().feats().stream().noneMatch(feat -> feat.atNanos() == atNanos)
                 && records.film().reigns().stream()
-                .anyMatch(reign -> reign.fromNanos() < atNanos && (atNanos > firstNanos || reign.toNanos() > firstNanos));
+                        .anyMatch(reign -> reign.fromNanos() < atNanos
+                                && (atNanos > firstNanos || reign.toNanos() > firstNanos));
     }
 
     /** The last loss of the change stands for all. */
@@ -96,7 +113,9 @@ final class NodeMoments {
         Optional<Moment> loss = keyEvents.claims().stream()
                 .filter(claim -> claim instanceof Copy.Gone || claim instanceof Copy.Replaced)
                 .reduce((one, later) -> later)
-                .map(claim -> claim instanceof Copy.Gone gone ? gone(gone) : replaced((Copy.Replaced) claim));
+                .map(claim -> claim instanceof Copy.Gone gone
+                        ? gone(gone)
+                        : replaced((Copy.Replaced) claim));
         DrawnOperation write = keyEvents.wrong().orElse(null);
         if (write == null || keyEvents.subject().kind() != PictureSubject.Kind.LOST) {
             loss.ifPresent(moments::add);
@@ -107,19 +126,30 @@ final class NodeMoments {
             loss = Optional.of(moments.remove(moments.size() - 1));
         }
         long endNanos = records.film().endNanos();
-        moments.add(loss.map(one -> new Moment(one.from(), one.to(), Weight.PROOF, one.caption() + ":", cry))
-                .orElse(new Moment(endNanos, endNanos, Weight.PROOF, new Captions(records, keyEvents).lost(write), cry)));
+        moments.add(loss.map(one ->
+                        new Moment(one.from(), one.to(), Weight.PROOF, one.caption() + ":", cry))
+                .orElse(new Moment(
+                        endNanos,
+                        endNanos,
+                        Weight.PROOF,
+                        new Captions(records, keyEvents).lost(write),
+                        cry)));
     }
 
     private Moment gone(Copy.Gone gone) {
         String node = names(gone.nodes().subList(0, 1));
-        String does = gone.event() instanceof Noted ? " drops " : gone.down() ? "’s disk lacks " : " restarts without ";
-        return act(gone.atNanos(), gone.event().cause(), node + does + Captions.name(gone.change()));
+        String does = gone.event() instanceof Noted
+                ? " drops "
+                : gone.down() ? "’s disk lacks " : " restarts without ";
+        return act(
+                gone.atNanos(), gone.event().cause(), node + does + Captions.name(gone.change()));
     }
 
     private Moment replaced(Copy.Replaced replaced) {
-        String caption = names(replaced.nodes().subList(0, 1)) + " overwrites " + replaced.held().client().name() + "’s "
-                + Captions.brief(replaced.held().value().text()) + " with " + replaced.by().client().name() + "’s "
+        String caption = names(replaced.nodes().subList(0, 1)) + " overwrites "
+                + replaced.held().client().name() + "’s "
+                + Captions.brief(replaced.held().value().text()) + " with "
+                + replaced.by().client().name() + "’s "
                 + Captions.brief(replaced.by().value().text());
         return act(replaced.atNanos(), TraceEvent.NO_INPUT, caption);
     }
@@ -134,18 +164,33 @@ final class NodeMoments {
         DrawnMessage message = first.message();
         String from = names(List.of(message.sent().from()));
         String to = names(List.of(message.sent().to()));
-        
+
         if (claim instanceof Path.Refused) {
-            moments.add(new Moment(message.endedNanos(), message.endedNanos(), Weight.MESSAGE, to + " refuses the " + first.name(), ""));
+            moments.add(new Moment(
+                    message.endedNanos(),
+                    message.endedNanos(),
+                    Weight.MESSAGE,
+                    to + " refuses the " + first.name(),
+                    ""));
             return;
         }
         boolean slow = message.came() && message.nanos() > Moment.LONG_NANOS;
-        String caption = first.fate().isEmpty() ? from + " sends " + first.name() + " to " + to : from + "’s " + first.label();
-        long endNanos = message.came() && !slow && first.fate().isEmpty() ? message.endedNanos() : message.sentNanos();
+        String caption = first.fate().isEmpty()
+                ? from + " sends " + first.name() + " to " + to
+                : from + "’s " + first.label();
+        long endNanos = message.came() && !slow && first.fate().isEmpty()
+                ? message.endedNanos()
+                : message.sentNanos();
         moments.add(new Moment(message.sentNanos(), endNanos, Weight.MESSAGE, caption, ""));
         if (slow && !first.fate().isEmpty()) {
-            String arrival = to + " gets the " + first.name() + " after " + FaultLabels.span(message.nanos());
-            moments.add(new Moment(message.endedNanos(), message.endedNanos(), claim instanceof Step ? Weight.MESSAGE : Weight.EXTRA, arrival, ""));
+            String arrival = to + " gets the " + first.name() + " after "
+                    + FaultLabels.span(message.nanos());
+            moments.add(new Moment(
+                    message.endedNanos(),
+                    message.endedNanos(),
+                    claim instanceof Step ? Weight.MESSAGE : Weight.EXTRA,
+                    arrival,
+                    ""));
         }
     }
 
@@ -157,18 +202,26 @@ final class NodeMoments {
             default -> "";
         };
         if (!does.isEmpty()) {
-            moments.add(new Moment(stop.atNanos(), stop.atNanos(), Weight.EXTRA, names(stop.nodes()) + does, ""));
+            moments.add(new Moment(
+                    stop.atNanos(), stop.atNanos(), Weight.EXTRA, names(stop.nodes()) + does, ""));
         }
     }
 
     private void addPowerCut(Film.Fault cut) {
         parties.addAll(cut.parties());
-        moments.add(new Moment(cut.atNanos(), cut.atNanos(), Weight.MESSAGE, FaultLabels.name(records.film(), cut), ""));
+        moments.add(new Moment(
+                cut.atNanos(),
+                cut.atNanos(),
+                Weight.MESSAGE,
+                FaultLabels.name(records.film(), cut),
+                ""));
     }
 
     /** A party that a caption names needs a lane. */
     private String names(List<NodeId> nodes) {
         nodes.forEach(node -> parties.add(records.party(node.name())));
-        return nodes.size() > 2 ? nodes.size() + " processes" : nodes.stream().map(NodeId::name).collect(Collectors.joining(" and "));
+        return nodes.size() > 2
+                ? nodes.size() + " processes"
+                : nodes.stream().map(NodeId::name).collect(Collectors.joining(" and "));
     }
 }

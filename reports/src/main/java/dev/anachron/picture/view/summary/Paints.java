@@ -1,23 +1,23 @@
 package dev.anachron.picture.view.summary;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import dev.anachron.picture.layout.Marks;
-import dev.anachron.picture.view.story.StoryDiagram;
-
-import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.model.Mark;
+import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Position;
+import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.Style.Paint;
-import dev.anachron.picture.model.Role;
-import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Text;
-import dev.anachron.picture.model.Anchor;
-import dev.anachron.picture.model.Drawing;
-import dev.anachron.picture.model.Lettering;
+import dev.anachron.picture.view.story.StoryDiagram;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 
 /** Replaces the {@link Styles} of a drawing by paints, for files that have no style sheet. */
 public final class Paints {
@@ -39,7 +39,6 @@ public final class Paints {
             entry(Styles.HAS, PAPER, new Paint(Role.GRID, Pen.THIN)),
             entry(Styles.LEADS, fill(Role.LEADER)),
             entry(Styles.BELIEVES, PAPER, new Paint(Role.LEADER, Pen.DASHED)),
-            
             entry(Styles.MESSAGE, new Paint(Role.MARK, Pen.OUTLINE)),
             entry(Styles.MESSAGE.and(Styles.WRONG), new Paint(Role.VIOLATION, Pen.HEAVY)),
             entry(Styles.MINOR_MESSAGE, new Paint(Role.PLAIN, Pen.THIN)),
@@ -79,19 +78,31 @@ public final class Paints {
             return;
         }
         Mark.Simple shape = mark instanceof Mark.Lines lines ? outline(lines) : mark;
-        MARKS.getOrDefault(mark.style(), List.of()).forEach(paint -> marks.add(Marks.styled(shape, paint)));
+        MARKS.getOrDefault(mark.style(), List.of())
+                .forEach(paint -> marks.add(Marks.styled(shape, paint)));
     }
 
     private static Mark.Simple outline(Mark.Lines mark) {
         if (mark.style().equals(Styles.FAULT_STRIPES)) {
-            return new Mark.Polyline(mark.style(), mark.lines().stream().flatMap(line -> stripes(line).stream()).toList(), true);
+            return new Mark.Polyline(
+                    mark.style(),
+                    mark.lines().stream()
+                            .flatMap(line -> stripes(line).stream())
+                            .toList(),
+                    true);
         }
         double height = BANDS.getOrDefault(mark.style(), 0.0);
         return height == 0
                 ? mark
-                : new Mark.Boxes(mark.style(), mark.lines().stream()
-                        .map(line -> new Box(line.x(), line.y() - height / 2, line.endX() - line.x(), height))
-                        .toList());
+                : new Mark.Boxes(
+                        mark.style(),
+                        mark.lines().stream()
+                                .map(line -> new Box(
+                                        line.x(),
+                                        line.y() - height / 2,
+                                        line.endX() - line.x(),
+                                        height))
+                                .toList());
     }
 
     /** The corners of slanted stripes, as far as a picture reaches. */
@@ -125,7 +136,9 @@ public final class Paints {
     }
 
     private static Lettering painted(Lettering look) {
-        return look.style() instanceof Paint ? look : Lettering.of(look.size(), look.bold(), colour(look));
+        return look.style() instanceof Paint
+                ? look
+                : Lettering.of(look.size(), look.bold(), colour(look));
     }
 
     private static Role colour(Lettering look) {

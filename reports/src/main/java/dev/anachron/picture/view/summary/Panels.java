@@ -1,15 +1,15 @@
 package dev.anachron.picture.view.summary;
 
+import dev.anachron.base.SimTime;
+import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.picture.view.summary.Moment.Weight;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Optional;
-import dev.anachron.base.SimTime;
-
-import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
-import dev.anachron.picture.view.summary.Moment.Weight;
+import java.util.stream.IntStream;
 
 /** Chooses the few moments that tell a story. The picture omits the time between them. */
 final class Panels {
@@ -28,14 +28,18 @@ final class Panels {
     static List<Panel> of(FilmRecords records, KeyEvents keyEvents, List<Moment> ofNodes) {
         List<Moment> all = new ArrayList<>(ofNodes);
         if (keyEvents.subject().feats().isEmpty()) {
-            keyEvents.calls().forEach(call -> all.addAll(moments(records, keyEvents, call, ofNodes)));
+            keyEvents
+                    .calls()
+                    .forEach(call -> all.addAll(moments(records, keyEvents, call, ofNodes)));
         }
         all.sort(Comparator.comparing(Moment::from).thenComparing(Moment::to));
         List<Moment> moments = merged(all);
         while (moments.size() > AT_MOST) {
             omitOne(moments);
         }
-        return IntStream.range(0, moments.size()).mapToObj(i -> panel(moments, i, records.film().endNanos())).toList();
+        return IntStream.range(0, moments.size())
+                .mapToObj(i -> panel(moments, i, records.film().endNanos()))
+                .toList();
     }
 
     private static void omitOne(List<Moment> moments) {
@@ -78,7 +82,9 @@ final class Panels {
         long length = moment.to() - moment.from();
         long margin = Math.max(length / 12, Math.max(NEAR / 4, (SHORTEST - length) / 2));
         long before = index == 0 ? moment.from() : gap(moments, index - 1) / 2;
-        long after = index + 1 == moments.size() ? Math.max(0, endNanos - moment.to()) : gap(moments, index) / 2;
+        long after = index + 1 == moments.size()
+                ? Math.max(0, endNanos - moment.to())
+                : gap(moments, index) / 2;
         return new Panel(
                 moment.from() - Math.min(margin, before),
                 moment.to() + Math.min(margin, after),
@@ -90,45 +96,79 @@ final class Panels {
     }
 
     /** An operation as a whole, or the beginning and the end of a long one. */
-    private static List<Moment> moments(FilmRecords records, KeyEvents keyEvents, DrawnOperation call, List<Moment> ofNodes) {
+    private static List<Moment> moments(
+            FilmRecords records, KeyEvents keyEvents, DrawnOperation call, List<Moment> ofNodes) {
         PictureSubject subject = keyEvents.subject();
         Captions captions = new Captions(records, keyEvents);
-        Weight weight = call.id() == subject.wrong() || call.id() == subject.missed() ? Weight.PROOF : Weight.STEP;
+        Weight weight = call.id() == subject.wrong() || call.id() == subject.missed()
+                ? Weight.PROOF
+                : Weight.STEP;
         boolean wrong = call.id() == subject.wrong() && subject.kind() != PictureSubject.Kind.LOST;
         String cry = wrong && call.ok() ? subject.kind().cry() : "";
         long from = call.invokedNanos();
         long to = call.returnedNanos();
         List<String> who = call.isTransaction() ? List.of(records.name(call.client())) : List.of();
-        if (subject.isTypical() || to - from <= Moment.LONG_NANOS || isOnlyDistant(keyEvents, call, ofNodes)) {
-            String place = captions.place(call) + (subject.isTypical() ? " in " + FaultLabels.span(to - from) : "");
+        if (subject.isTypical()
+                || to - from <= Moment.LONG_NANOS
+                || isOnlyDistant(keyEvents, call, ofNodes)) {
+            String place = captions.place(call)
+                    + (subject.isTypical() ? " in " + FaultLabels.span(to - from) : "");
             return List.of(new Moment(from, to, weight, captions.of(call), place, cry, who));
         }
         long answer = flightNanos(keyEvents.messages().answer(call));
         if (call.locks()) {
             return List.of(new Moment(to - answer, to + answer, weight, captions.of(call), cry));
         }
-        Optional<Long> retry = keyEvents.messages().lastAttempt(call).map(DrawnMessage::sentNanos).filter(sent -> to - sent <= Moment.LONG_NANOS);
-        Moment end = new Moment(retry.orElse(to - answer), to, call.ok() || wrong ? weight : Weight.EXTRA, captions.of(call), captions.place(call), cry, who);
+        Optional<Long> retry = keyEvents
+                .messages()
+                .lastAttempt(call)
+                .map(DrawnMessage::sentNanos)
+                .filter(sent -> to - sent <= Moment.LONG_NANOS);
+        Moment end = new Moment(
+                retry.orElse(to - answer),
+                to,
+                call.ok() || wrong ? weight : Weight.EXTRA,
+                captions.of(call),
+                captions.place(call),
+                cry,
+                who);
         long request = flightNanos(keyEvents.messages().requests(call).stream().findFirst());
-        Moment start = new Moment(from, from + request + NEAR, wrong ? Weight.DECISION : Weight.STEP, captions.asking(call), "");
-        if (weight != Weight.PROOF && keyEvents.wrong().filter(one -> one.returnedNanos() < to).isPresent()) {
+        Moment start = new Moment(
+                from,
+                from + request + NEAR,
+                wrong ? Weight.DECISION : Weight.STEP,
+                captions.asking(call),
+                "");
+        if (weight != Weight.PROOF
+                && keyEvents.wrong().filter(one -> one.returnedNanos() < to).isPresent()) {
             return List.of(start);
         }
         // Earlier attempts matter only if the story tells of that time.
-        boolean told = keyEvents.claims().isEmpty() || keyEvents.claims().stream().anyMatch(claim -> claim.atNanos() >= from && claim.atNanos() < end.from());
+        boolean told = keyEvents.claims().isEmpty()
+                || keyEvents.claims().stream()
+                        .anyMatch(claim -> claim.atNanos() >= from && claim.atNanos() < end.from());
         return retry.isPresent() && !told ? List.of(end) : List.of(start, end);
     }
 
     /** Whether its messages travel for most of its time, and the story has no other step meanwhile. */
-    private static boolean isOnlyDistant(KeyEvents keyEvents, DrawnOperation call, List<Moment> ofNodes) {
-        long travelNanos = keyEvents.messages().chain(call).stream().mapToLong(DrawnMessage::nanos).sum();
+    private static boolean isOnlyDistant(
+            KeyEvents keyEvents, DrawnOperation call, List<Moment> ofNodes) {
+        long travelNanos = keyEvents.messages().chain(call).stream()
+                .mapToLong(DrawnMessage::nanos)
+                .sum();
         return 2 * travelNanos > call.returnedNanos() - call.invokedNanos()
-                && keyEvents.calls().stream().noneMatch(one -> one.id() != call.id() && call.meets(one.invokedNanos(), one.returnedNanos()))
-                && ofNodes.stream().noneMatch(one -> one.weight().compareTo(Weight.STEP) > 0 && call.meets(one.from(), one.to()));
+                && keyEvents.calls().stream()
+                        .noneMatch(one -> one.id() != call.id()
+                                && call.meets(one.invokedNanos(), one.returnedNanos()))
+                && ofNodes.stream()
+                        .noneMatch(one -> one.weight().compareTo(Weight.STEP) > 0
+                                && call.meets(one.from(), one.to()));
     }
 
     /** The time of a message that fits into a panel; otherwise 0. */
     private static long flightNanos(Optional<DrawnMessage> message) {
-        return message.map(DrawnMessage::nanos).filter(nanos -> nanos <= Moment.LONG_NANOS).orElse(0L);
+        return message.map(DrawnMessage::nanos)
+                .filter(nanos -> nanos <= Moment.LONG_NANOS)
+                .orElse(0L);
     }
 }

@@ -1,13 +1,10 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.explain.CoordinationClaim;
-
-
+import dev.anachron.base.Counts;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.CoordinationClaim;
 import dev.anachron.history.Operation;
-
-import dev.anachron.base.Counts;
 
 import java.util.List;
 
@@ -66,11 +63,17 @@ public record PictureSubject(
     /** A read may have missed several writes. This takes the read and the write that the story tells of. */
     PictureSubject toldBy(List<Claim> story) {
         for (Claim claim : story) {
-            if (kind == Kind.OLD && claim instanceof Conclusion.Stale stale && stale.operation().isRead()) {
+            if (kind == Kind.OLD
+                    && claim instanceof Conclusion.Stale stale
+                    && stale.operation().isRead()) {
                 Operation write = stale.change().operation();
-                return write == null ? this : new PictureSubject(kind, stale.operation().id(), write.id(), sinceNanos, extent);
+                return write == null
+                        ? this
+                        : new PictureSubject(
+                                kind, stale.operation().id(), write.id(), sinceNanos, extent);
             } else if (claim instanceof CoordinationClaim.OldCopy old) {
-                return new PictureSubject(Kind.OLD, old.operation().id(), old.write().id(), sinceNanos, extent);
+                return new PictureSubject(
+                        Kind.OLD, old.operation().id(), old.write().id(), sinceNanos, extent);
             }
         }
         return this;
@@ -83,7 +86,8 @@ public record PictureSubject(
      * @param wrong why it is an error; empty if it is none
      * @param cause the input that the node was handling
      */
-    public record Feat(long atNanos, String node, String caption, String decided, String wrong, int cause) {}
+    public record Feat(
+            long atNanos, String node, String caption, String decided, String wrong, int cause) {}
 
     /** A time in which a client got no answer. */
     public record Silence(String client, long fromNanos, long toNanos) {

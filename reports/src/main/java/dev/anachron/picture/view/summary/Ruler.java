@@ -61,7 +61,8 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
                     (x(fault.atNanos()) + x(fault.untilNanos())) / 2,
                     10.5,
                     Label.Reach.sideways(NAME_REACH),
-                    bullet + FaultLabels.text(film, fault), bullet + FaultLabels.name(film, fault),
+                    bullet + FaultLabels.text(film, fault),
+                    bullet + FaultLabels.name(film, fault),
                     bullet + fault.type().noun(),
                     "");
         }

@@ -1,15 +1,10 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.fault.Fault;
-
-import dev.anachron.base.Digits;
 import dev.anachron.base.Interval;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Lettering;
-import dev.anachron.picture.model.Mark;
-import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
@@ -17,7 +12,6 @@ import dev.anachron.picture.view.summary.PictureSubject.Silence;
 import dev.anachron.player.Film;
 import dev.anachron.player.NodeStates;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -111,7 +105,7 @@ final class RunOverview {
     /** Leaders and nodes that were stopped come first if there are too many. */
     private List<Integer> nodes() {
         Set<Integer> told = new LinkedHashSet<>();
-        
+
         if (legible()) {
             records.film().reigns().forEach(one -> told.add(one.party()));
         }
@@ -162,9 +156,9 @@ final class RunOverview {
     /** The parties that the first client, or the first node, could not reach. */
     private Set<Integer> beyond(List<Integer> all) {
         return cut == null ? Set.of() : Lanes.beyond(records.film(), cut, all);
- }
+    }
 
- /** The faults without a place of their own in the picture. */
+    /** The faults without a place of their own in the picture. */
     private List<Film.Fault> others() {
         return records.film().faults().stream()
                 .filter(one -> !one.equals(cut))
@@ -186,7 +180,7 @@ final class RunOverview {
             canvas.text(Styles.BIG, Anchor.START, 0, at + 4.5, records.name(party));
             if (records.isClient(party)) {
                 drawAnswers(party, at);
-            
+
             } else {
                 for (Interval bid : Candidacies.of(records.film(), party)) {
                     Segment bar = bar(bid.fromNanos(), bid.toNanos(), 1, at);
@@ -221,7 +215,6 @@ final class RunOverview {
             }
         }
     }
-
 
     private static List<String> texts(Silence silence) {
         String span = FaultLabels.span(silence.nanos());

@@ -1,16 +1,9 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.explain.CoordinationClaim;
-
-
-import dev.anachron.explain.Step;
-
-import dev.anachron.base.NodeId;
-import dev.anachron.trace.TraceEvent.ProcessChanged;
-
-
-
 import dev.anachron.base.Command;
+import dev.anachron.base.NodeId;
+import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.Step;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.model.Anchor;
@@ -22,6 +15,7 @@ import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.picture.view.summary.FilmRecords.Held;
 import dev.anachron.picture.view.summary.PictureSubject.Feat;
 import dev.anachron.player.Film;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -160,14 +154,24 @@ final class StateBars {
 
     /** Marks the crashes of the story that are too short for stripes. */
     private void drawRestarts(int panel, int party) {
-        keyEvents.claims(Step.Processes.class)
-                .filter(one -> one.change() == ProcessChanged.Change.CRASHED && axis.panel(one.atNanos()) == panel)
+        keyEvents
+                .claims(Step.Processes.class)
+                .filter(one -> one.change() == ProcessChanged.Change.CRASHED
+                        && axis.panel(one.atNanos()) == panel)
                 .filter(one -> one.nodes().contains(new NodeId(records.name(party))))
                 .filter(one -> !isStopped(party, one.atNanos(), one.atNanos() + 1))
                 .forEach(one -> {
                     double x = axis.x(panel, one.atNanos());
-                    Ruler.drawStripes(canvas, Segment.level(x - half, x + half, lanes.of(party)), "");
-                    canvas.label(Styles.NOTE, Anchor.MIDDLE, x, lanes.of(party) - half, Label.Reach.NEARBY, "crash", "");
+                    Ruler.drawStripes(
+                            canvas, Segment.level(x - half, x + half, lanes.of(party)), "");
+                    canvas.label(
+                            Styles.NOTE,
+                            Anchor.MIDDLE,
+                            x,
+                            lanes.of(party) - half,
+                            Label.Reach.NEARBY,
+                            "crash",
+                            "");
                 });
     }
 
@@ -267,7 +271,7 @@ final class StateBars {
                 cuts.addAll(List.of(tenure.fromNanos(), tenure.toNanos()));
             }
         }
-        
+
         cuts.removeIf(at -> !panel.has(at));
         return cuts;
     }
@@ -290,7 +294,8 @@ final class StateBars {
         // for its holder.
         boolean ofLock = !keyEvents.calls().isEmpty()
                 && keyEvents.calls().stream().allMatch(DrawnOperation::locks)
-                && keyEvents.subject().feats().stream().allMatch(one -> records.isClient(records.party(one.node())));
+                && keyEvents.subject().feats().stream()
+                        .allMatch(one -> records.isClient(records.party(one.node())));
         for (Film.Reign reign : ofLock ? List.<Film.Reign>of() : records.film().reigns()) {
             if (reign.party() == party && reign.fromNanos() <= at && reign.toNanos() > at) {
                 return new State(
@@ -300,14 +305,22 @@ final class StateBars {
             }
         }
         if (records.isClient(party)) {
-            return keyEvents.claims(CoordinationClaim.OldCopy.class)
-                    .filter(old -> old.operation().client().name().equals(records.name(party)) && axis.panel(old.atNanos()) == axis.panel(at))
+            return keyEvents
+                    .claims(CoordinationClaim.OldCopy.class)
+                    .filter(old -> old.operation().client().name().equals(records.name(party))
+                            && axis.panel(old.atNanos()) == axis.panel(at))
                     .findFirst()
-                    .map(old -> new State(Standing.HAS, old.operation().value().text() + " in its own copy", false))
+                    .map(old -> new State(
+                            Standing.HAS,
+                            old.operation().value().text() + " in its own copy",
+                            false))
                     .orElse(new State(holds(party, at), "", true));
         }
         if (!value.isEmpty()) {
-            return new State(missing(party).isPresent() || asked(party, at) ? Standing.HAS : Standing.NONE, value, false);
+            return new State(
+                    missing(party).isPresent() || asked(party, at) ? Standing.HAS : Standing.NONE,
+                    value,
+                    false);
         }
         return missing(party)
                 .filter(copy -> copy.holdsAt(records, keyEvents.key(), at))
@@ -374,7 +387,6 @@ final class StateBars {
         return fault.atNanos() < toNanos && fault.untilNanos() > fromNanos;
     }
 
-
     /** Why a node could not give the newer value; empty except for the bar from which it answered. */
     private String late(int party, long fromNanos, long toNanos) {
         return missing(party)
@@ -432,9 +444,7 @@ final class StateBars {
             case LEADS -> List.of("leads, " + has, has, value);
             case BELIEVES -> List.of("believes it leads, " + has, has, value);
             default ->
-                late.isEmpty()
-                        ? List.of( has, value)
-                        : List.of(has + "; " + late, has, value);
+                late.isEmpty() ? List.of(has, value) : List.of(has + "; " + late, has, value);
         };
     }
 }

@@ -1,17 +1,16 @@
 package dev.anachron.picture.view.summary;
 
-import dev.anachron.player.Film;
-import java.util.function.Predicate;
-
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
+import dev.anachron.player.Film;
 import dev.anachron.player.Highlights;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +37,13 @@ final class Strip {
     private final Ruler ruler;
     private final List<Integer> clients;
 
-    Strip(FilmRecords records, PictureSubject subject, List<DrawnOperation> shown, Canvas canvas, double left, double right) {
+    Strip(
+            FilmRecords records,
+            PictureSubject subject,
+            List<DrawnOperation> shown,
+            Canvas canvas,
+            double left,
+            double right) {
         this.records = records;
         this.subject = subject;
         this.shown = shown;
@@ -55,7 +60,8 @@ final class Strip {
      */
     private List<Integer> clients() {
         List<Integer> wronged = Stream.concat(
-                        records.call(subject.wrong()).stream(), records.calls().stream().filter(this::wrong))
+                        records.call(subject.wrong()).stream(),
+                        records.calls().stream().filter(this::wrong))
                 .map(DrawnOperation::client)
                 .distinct()
                 .sorted(Comparator.comparing(records::name))
@@ -66,8 +72,7 @@ final class Strip {
         // A client that only looks at the end would make the run seem empty.
         boolean busy = !shown.isEmpty()
                 && records.calls().stream()
-                                .filter(one ->
-                                        one.client() == shown.get(0).client())
+                                .filter(one -> one.client() == shown.get(0).client())
                                 .count()
                         > FEW;
         List<DrawnOperation> all = busy ? shown.subList(0, 1) : records.calls();
@@ -79,9 +84,7 @@ final class Strip {
             case NOTHING -> false;
             // Only the longest wait, and the transaction that shows the contradiction.
             case WAITED, MIXED -> call.id() == subject.wrong();
-            default ->
-                call.mark() == Highlights.OLD
-                        || call.id() == subject.wrong();
+            default -> call.mark() == Highlights.OLD || call.id() == subject.wrong();
         };
     }
 
@@ -95,7 +98,9 @@ final class Strip {
 
     /** The faults of the story come first, since there may be no room for the names of all. */
     void draw(Predicate<Film.Fault> told) {
-        ruler.drawFaults(records.film().faults().stream().sorted(Comparator.comparing(fault -> !told.test(fault))).toList());
+        ruler.drawFaults(records.film().faults().stream()
+                .sorted(Comparator.comparing(fault -> !told.test(fault)))
+                .toList());
         drawAnswers(bottom());
         ruler.drawAxis(bottom() + 14);
         canvas.label(
@@ -137,9 +142,8 @@ final class Strip {
                 .orElse("");
         canvas.text(Styles.BIG, Anchor.START, 0, bottom - 4, fitting);
         if (right > 500 && Styles.BIG.width(fitting + " are told") < left) {
-            String told = subject.kind().ofRead()
-                    ? clients.size() == 1 ? "is told" : "are told"
-                    : "";
+            String told =
+                    subject.kind().ofRead() ? clients.size() == 1 ? "is told" : "are told" : "";
             canvas.text(
                     Styles.MUTED, Anchor.START, Styles.BIG.width(fitting) + 6, bottom - 4, told);
         }
@@ -157,8 +161,7 @@ final class Strip {
         }
         boolean adds = wrong.stream().allMatch(DrawnOperation::adds);
         String extent = subject.extent();
-        String text =
-                extent.isEmpty() ? subject.kind().count(wrong.size(), adds) : extent;
+        String text = extent.isEmpty() ? subject.kind().count(wrong.size(), adds) : extent;
         canvas.text(Styles.BOLD.and(Styles.ERROR), Anchor.START, 0, 10.5, text);
     }
 

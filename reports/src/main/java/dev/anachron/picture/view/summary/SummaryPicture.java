@@ -1,17 +1,13 @@
 package dev.anachron.picture.view.summary;
 
-
 import dev.anachron.explain.Claim;
-import dev.anachron.trace.Trace;
-
-import dev.anachron.picture.model.Drawing;
-
-import dev.anachron.picture.view.story.StoryDiagram;
-
 import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Recording;
+import dev.anachron.trace.Trace;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,26 +21,27 @@ import java.util.List;
  * @param captions the texts of the panels, for phones
  * @param drawing the wide one as data, for slides; {@link Drawing#NONE} in a page of an earlier version
  */
-public record SummaryPicture(String wide, String narrow, String bare, List<Caption> captions, Drawing drawing) {
-    public static final SummaryPicture NONE = new SummaryPicture("", "", "", List.of(), Drawing.NONE);
+public record SummaryPicture(
+        String wide, String narrow, String bare, List<Caption> captions, Drawing drawing) {
+    public static final SummaryPicture NONE =
+            new SummaryPicture("", "", "", List.of(), Drawing.NONE);
 
     private static final double BARE = 230;
 
-
-
-
-
     /** The caption of a panel, and the error that it shows. */
     public record Caption(String text, String wrong) {}
-
-
 
     /**
      * The picture of a film.
      *
      * @param asked whether the scenario's question is about the error
      */
-    public static SummaryPicture of(Recording recording, PictureSubject subject, Trace trace, List<Claim> story, boolean asked) {
+    public static SummaryPicture of(
+            Recording recording,
+            PictureSubject subject,
+            Trace trace,
+            List<Claim> story,
+            boolean asked) {
         FilmRecords records = new FilmRecords(recording);
         if (subject.kind().ofWholeRun()) {
             return whole(records, subject, bare(records, subject, List.of(), asked));
@@ -53,7 +50,8 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         String bare = bare(records, subject, keyEvents.calls(), asked);
         if (!keyEvents.isEmpty()) {
             LanePicture lanes = new LanePicture(records, keyEvents);
-            return rendered(lanes.draw(Format.WIDE), lanes.draw(Format.NARROW), bare, lanes.captions());
+            return rendered(
+                    lanes.draw(Format.WIDE), lanes.draw(Format.NARROW), bare, lanes.captions());
         }
         return records.calls().isEmpty() && records.film().reigns().isEmpty()
                 ? new SummaryPicture("", "", bare, List.of(), Drawing.NONE)
@@ -61,16 +59,21 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
     }
 
     /** The same with a diagram in place of lanes. */
-    public static SummaryPicture of(Recording recording, PictureSubject subject, StoryDiagram diagram, boolean asked) {
+    public static SummaryPicture of(
+            Recording recording, PictureSubject subject, StoryDiagram diagram, boolean asked) {
         FilmRecords records = new FilmRecords(recording);
-        return rendered(diagram.wide(), diagram.narrow(), bare(records, subject, records.calls(subject), asked), List.of());
+        return rendered(
+                diagram.wide(),
+                diagram.narrow(),
+                bare(records, subject, records.calls(subject), asked),
+                List.of());
     }
 
-    private static SummaryPicture rendered(Drawing wide, Drawing narrow, String bare, List<Caption> captions) {
-        return new SummaryPicture(Svg.render(wide.untitled()), Svg.render(narrow.untitled()), bare, captions, wide);
+    private static SummaryPicture rendered(
+            Drawing wide, Drawing narrow, String bare, List<Caption> captions) {
+        return new SummaryPicture(
+                Svg.render(wide.untitled()), Svg.render(narrow.untitled()), bare, captions, wide);
     }
-
-
 
     /** A picture without enlarged moments. */
     private static SummaryPicture whole(FilmRecords records, PictureSubject subject, String bare) {
@@ -87,24 +90,21 @@ public record SummaryPicture(String wide, String narrow, String bare, List<Capti
         return rendered(drawn.get(0), drawn.get(1), bare, captions);
     }
 
-
-    private static String bare(FilmRecords records, PictureSubject subject, List<DrawnOperation> calls, boolean asked) {
+    private static String bare(
+            FilmRecords records,
+            PictureSubject subject,
+            List<DrawnOperation> calls,
+            boolean asked) {
         Canvas canvas = new Canvas();
-        new Strip(records, asked && !subject.kind().ofWholeRun() ? subject : PictureSubject.GOOD, calls, canvas, 0, BARE).drawBare();
+        new Strip(
+                        records,
+                        asked && !subject.kind().ofWholeRun() ? subject : PictureSubject.GOOD,
+                        calls,
+                        canvas,
+                        0,
+                        BARE)
+                .drawBare();
         return Svg.render(
                 canvas.drawing(Styles.BARE, BARE, Strip.BARE, "", "answers over the whole run"));
     }
-
-
-
-
-
-
-
-
-
-
-
-
-
 }

@@ -1,9 +1,5 @@
 package dev.anachron.picture.view.chart.availability;
 
-import dev.anachron.picture.view.chart.OutageTitle;
-import java.util.stream.Stream;
-import dev.anachron.picture.view.chart.TitleWords;
-
 import dev.anachron.base.Digits;
 import dev.anachron.check.measure.AvailableShare;
 import dev.anachron.check.measure.WriteOutage;
@@ -15,13 +11,16 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.OutageTitle;
 import dev.anachron.picture.view.chart.OverTime;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.Windows;
 import dev.anachron.report.Judged;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A line with the share of the clients' time, window by window, in which operations succeeded or
@@ -62,12 +61,23 @@ public final class AvailabilityChart extends AbstractChart implements Chart {
             return summaryHeading(judged, content, "no client asked for anything", true);
         }
         double least = Arrays.stream(percent).min().orElse(0);
- String worst = told(least, windows, percent);
-        List<String> writes = WriteOutage.longest(judged.dossier()).map(WriteOutage::text).stream().toList();
-        return OutageTitle.of(judged).filter(outage -> least < 100)
-                .map(outage -> TitleWords.heading(title(judged) + ": " + worst, outage,
-                        writes.stream().map(one -> TitleWords.capitalised(one) + ".").toList(), ""))
-                .orElseGet(() -> summaryHeading(judged, content, Stream.concat(Stream.of(worst), writes.stream()).toList(), false));
+        String worst = told(least, windows, percent);
+        List<String> writes = WriteOutage.longest(judged.dossier()).map(WriteOutage::text).stream()
+                .toList();
+        return OutageTitle.of(judged)
+                .filter(outage -> least < 100)
+                .map(outage -> TitleWords.heading(
+                        title(judged) + ": " + worst,
+                        outage,
+                        writes.stream()
+                                .map(one -> TitleWords.capitalised(one) + ".")
+                                .toList(),
+                        ""))
+                .orElseGet(() -> summaryHeading(
+                        judged,
+                        content,
+                        Stream.concat(Stream.of(worst), writes.stream()).toList(),
+                        false));
     }
 
     private static String told(double least, Windows windows, double[] percent) {

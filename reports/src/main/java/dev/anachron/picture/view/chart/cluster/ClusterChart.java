@@ -92,7 +92,9 @@ public final class ClusterChart extends AbstractChart implements Chart {
         String told = nodes.stream()
                 .map(node -> node + " " + Painted.words(last, node))
                 .collect(Collectors.joining("; "));
-        return TitleWords.summary(title(judged), List.of(Decisive.broken(judged), rivals),
+        return TitleWords.summary(
+                title(judged),
+                List.of(Decisive.broken(judged), rivals),
                 "The cluster at " + moments.get(moments.size() - 1).text() + ". " + told + ".",
                 "");
     }

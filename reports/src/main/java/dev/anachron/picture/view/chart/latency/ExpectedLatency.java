@@ -1,20 +1,20 @@
 package dev.anachron.picture.view.chart.latency;
 
-import java.util.Collections;
-import java.util.Comparator;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
-import dev.anachron.scenario.Expectation;
-import dev.anachron.report.Judged;
-import java.util.List;
-import dev.anachron.check.measure.OperationLatency;
-import java.util.Optional;
-import dev.anachron.report.Report;
 import dev.anachron.base.SimTime;
-import java.util.stream.Stream;
-
+import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.picture.view.chart.Durations;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.scenario.Expectation;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The latency that a scenario is about. Like its expectation, it counts only answered operations. */
 record ExpectedLatency(OperationLatency measure) {
@@ -27,7 +27,8 @@ record ExpectedLatency(OperationLatency measure) {
 
     /** The one that the author names as the subject, or else the first that a variant expects. */
     static Optional<ExpectedLatency> of(Report report) {
-        return first(Stream.concat(Stream.of(report.scenario().told().about()),
+        return first(Stream.concat(
+                Stream.of(report.scenario().told().about()),
                 report.variants().stream().flatMap(ExpectedLatency::subjects)));
     }
 
@@ -52,7 +53,8 @@ record ExpectedLatency(OperationLatency measure) {
     /** The operations of the run that it is about. */
     Stream<Latencies> kinds(Judged judged) {
         return Latencies.of(judged).stream()
-                .filter(one -> one.kind() != OperationKind.LOCK && (one.kind() == OperationKind.READ) == measure.reads());
+                .filter(one -> one.kind() != OperationKind.LOCK
+                        && (one.kind() == OperationKind.READ) == measure.reads());
     }
 
     /** {@code The write p99 is 94.7 ms}. */
@@ -70,7 +72,8 @@ record ExpectedLatency(OperationLatency measure) {
         Judged fastest = Collections.min(variants, Comparator.comparingDouble(this::millis));
         String where = text(slowest).equals(text(fastest))
                 ? Counts.of(variants.size(), "variant")
-                : slowest.variant().name() + " and " + text(fastest) + " in " + fastest.variant().name();
+                : slowest.variant().name() + " and " + text(fastest) + " in "
+                        + fastest.variant().name();
         return Optional.of(subject(variants) + " is " + text(slowest) + " in " + where);
     }
 

@@ -1,7 +1,5 @@
 package dev.anachron.picture.view.chart.latency;
 
-import java.util.function.Predicate;
-
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -173,7 +172,9 @@ public record Latencies(
 
     /** Whether only operations of the {@link #startUp} waited this long. */
     boolean isOfStartUp(Sample sample) {
-        return (sample.over() ? unanswered().stream() : answered.stream().filter(one -> one.latencyNanos() >= sample.nanos()))
+        return (sample.over()
+                        ? unanswered().stream()
+                        : answered.stream().filter(one -> one.latencyNanos() >= sample.nanos()))
                 .allMatch(startUp());
     }
 }

@@ -75,7 +75,8 @@ public final class LatencyComparison extends AbstractChart implements Comparison
             add(chart, row.lane + offset * gap, row.latencies);
         }
         List<Judged> shown = report.variants().subList(0, lanes);
-        List<String> findings = findings(rows, kinds, ExpectedLatency.of(report).flatMap(one -> one.comparison(shown)));
+        List<String> findings = findings(
+                rows, kinds, ExpectedLatency.of(report).flatMap(one -> one.comparison(shown)));
         return Optional.of(chart.figure(
                 this,
                 report,
@@ -114,7 +115,8 @@ public final class LatencyComparison extends AbstractChart implements Comparison
     }
 
     /** At least one, the expected number and then the gravest first. */
-    private static List<String> findings(List<Row> all, List<OperationKind> kinds, Optional<String> expected) {
+    private static List<String> findings(
+            List<Row> all, List<OperationKind> kinds, Optional<String> expected) {
         List<List<Row>> byKind = kinds.stream()
                 .map(kind -> all.stream()
                         .filter(row -> row.latencies.kind() == kind && row.latencies.measured())
@@ -123,7 +125,10 @@ public final class LatencyComparison extends AbstractChart implements Comparison
                 .toList();
         List<String> findings = new ArrayList<>();
         expected.ifPresent(findings::add);
- byKind.stream().filter(rows -> rows.stream().anyMatch(row -> row.latencies.sent().p99().over() && !row.hasTailOfStartUp()))
+        byKind.stream()
+                .filter(rows -> rows.stream()
+                        .anyMatch(row ->
+                                row.latencies.sent().p99().over() && !row.hasTailOfStartUp()))
                 .sorted(Comparator.comparing(rows -> unanswered(rows) == rows.size()))
                 .findFirst()
                 .ifPresent(rows -> findings.add(outages(rows)));
@@ -178,11 +183,16 @@ public final class LatencyComparison extends AbstractChart implements Comparison
             Sample fast = which.apply(fastest.latencies.sent());
             Sample slow = which.apply(slowest.latencies.sent());
             double factor = slow.nanos() / (double) Math.max(1, fast.nanos());
-            if (factor > greatest && (slow.equals(slowest.latencies.sent().median()) || !slowest.hasTailOfStartUp())) {
+            if (factor > greatest
+                    && (slow.equals(slowest.latencies.sent().median())
+                            || !slowest.hasTailOfStartUp())) {
                 greatest = factor;
-                finding = new Difference(factor, "The " + fastest.latencies.kind().noun() + " " + name + " is "
-                        + fast.text() + " in " + fastest.variant + " and " + slow.text() + " in "
-                        + slowest.variant);
+                finding = new Difference(
+                        factor,
+                        "The " + fastest.latencies.kind().noun() + " " + name + " is "
+                                + fast.text() + " in " + fastest.variant + " and " + slow.text()
+                                + " in "
+                                + slowest.variant);
             }
         }
         return Optional.ofNullable(finding);

@@ -1,19 +1,17 @@
 package dev.anachron.picture.view.chart.latency;
 
-import dev.anachron.picture.view.chart.OutageTitle;
-
-import dev.anachron.report.Judged;
-
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.Enumerations;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.chart.Durations;
+import dev.anachron.picture.view.chart.OutageTitle;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Quantiles;
 import dev.anachron.picture.view.chart.Quantiles.Sample;
 import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.report.Judged;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,8 +35,8 @@ final class LatencyFindings {
     private final List<Latencies> kinds;
 
     LatencyFindings(Judged judged, List<Latencies> kinds) {
- this.judged = judged;
- this.run = judged.run();
+        this.judged = judged;
+        this.run = judged.run();
         this.kinds = kinds;
     }
 
@@ -54,12 +52,14 @@ final class LatencyFindings {
     }
 
     private String withSlowdown(ExpectedLatency expected) {
-        return expected.title(judged) + expected.kinds(judged)
-                .findFirst()
-                .flatMap(this::medians)
-                .filter(Medians::isSlowdown)
-                .map(both -> ";" + duringFaults() + " the median rose to " + both.during().text())
-                .orElse("");
+        return expected.title(judged)
+                + expected.kinds(judged)
+                        .findFirst()
+                        .flatMap(this::medians)
+                        .filter(Medians::isSlowdown)
+                        .map(both -> ";" + duringFaults() + " the median rose to "
+                                + both.during().text())
+                        .orElse("");
     }
 
     private String gravest() {
@@ -84,23 +84,29 @@ final class LatencyFindings {
     }
 
     private String typical() {
-        return each("The median ", ", the median ", OperationKind::noun, " took ", Quantiles::median);
+        return each(
+                "The median ", ", the median ", OperationKind::noun, " took ", Quantiles::median);
     }
 
     /** A rare time-out that no fault explains is left to the subtitle. */
     private boolean lacksAnswers(Latencies one) {
-        List<Operation> later = one.unanswered().stream().filter(one.startUp().negate()).toList();
- return later.stream().anyMatch(this::disturbed) || 100L * later.size() > one.sent().count();
+        List<Operation> later =
+                one.unanswered().stream().filter(one.startUp().negate()).toList();
+        return later.stream().anyMatch(this::disturbed)
+                || 100L * later.size() > one.sent().count();
     }
 
     /** The expected number, or else the tail of the distribution. */
     String distribution() {
-        return ExpectedLatency.of(judged).map(expected -> expected.title(judged)).orElseGet(this::tail);
+        return ExpectedLatency.of(judged)
+                .map(expected -> expected.title(judged))
+                .orElseGet(this::tail);
     }
 
     private String tail() {
         Optional<Latencies> worst = measured()
-                .filter(one -> one.sent().max().over() && !one.isOfStartUp(one.sent().max()))
+                .filter(one ->
+                        one.sent().max().over() && !one.isOfStartUp(one.sent().max()))
                 .max(Comparator.comparingDouble(one -> one.sent().percentOver()));
         if (worst.isPresent()) {
             Latencies one = worst.get();
@@ -116,7 +122,9 @@ final class LatencyFindings {
             return kinds.isEmpty() ? NOTHING : "Every operation failed";
         }
         boolean few = measured().anyMatch(one -> one.sent().count() < 100);
-        if (measured().anyMatch(one -> one.isOfStartUp(few ? one.sent().max() : one.sent().p99()))) {
+        if (measured()
+                .anyMatch(one ->
+                        one.isOfStartUp(few ? one.sent().max() : one.sent().p99()))) {
             return typical();
         }
         if (few) {
@@ -133,8 +141,8 @@ final class LatencyFindings {
 
     /** The operations that were counted, and what waiting clients left out. */
     List<String> details() {
- if (kinds.isEmpty()) {
- return List.of();
+        if (kinds.isEmpty()) {
+            return List.of();
         }
         List<String> troubles = new ArrayList<>();
         add(troubles, Latencies::timedOut, " timed out");
@@ -144,10 +152,12 @@ final class LatencyFindings {
                 .map(one -> Counts.grouped(
                         one.sent().count() + one.failed().size(), one.kind().noun()))
                 .toList();
-        return List.of(Enumerations.all(counts) + (troubles.isEmpty()
-                        ? ", all answered."
-                        : ", of which " + Enumerations.all(troubles) + ".")
-                , omission());
+        return List.of(
+                Enumerations.all(counts)
+                        + (troubles.isEmpty()
+                                ? ", all answered."
+                                : ", of which " + Enumerations.all(troubles) + "."),
+                omission());
     }
 
     private void add(
@@ -218,10 +228,10 @@ final class LatencyFindings {
     /** The medians during faults and at other times. */
     private record Medians(Sample during, Sample otherwise) {
         boolean isSlowdown() {
- return ratio() > 2;
- }
+            return ratio() > 2;
+        }
 
- double ratio() {
+        double ratio() {
             return (double) during.nanos() / Math.max(1, otherwise.nanos());
         }
     }
@@ -258,9 +268,11 @@ final class LatencyFindings {
         return one.answered().stream()
                 .filter(one.startUp().negate())
                 .max(Comparator.comparingLong(Operation::latencyNanos))
-                .filter(slowest -> disturbed(slowest) && slowest.latencyNanos() > 10 * median.nanos())
+                .filter(slowest ->
+                        disturbed(slowest) && slowest.latencyNanos() > 10 * median.nanos())
                 .map(slowest -> "The median " + one.kind().noun() + " took " + median.text()
-                        + ", but one" + duringFaults() + " took " + Durations.text(slowest.latencyNanos()));
+                        + ", but one" + duringFaults() + " took "
+                        + Durations.text(slowest.latencyNanos()));
     }
 
     /** {@code The median read took 4 ms, the median write 9 ms}. */

@@ -137,9 +137,13 @@ public final class LeadersChart extends AbstractChart implements Chart {
             }
         }
         return longest == null
-                ? List.of(led + ", never two at once" + (facts.shards().divided() ? " in a shard" : "")) : List.of(longest.node() + " believed itself leader for "
-                        + SimTime.span(longestNanos / SimTime.MILLI * SimTime.MILLI)
-                        + " after it was voted out", led);
+                ? List.of(led + ", never two at once"
+                        + (facts.shards().divided() ? " in a shard" : ""))
+                : List.of(
+                        longest.node() + " believed itself leader for "
+                                + SimTime.span(longestNanos / SimTime.MILLI * SimTime.MILLI)
+                                + " after it was voted out",
+                        led);
     }
 
     /**

@@ -1,9 +1,6 @@
 package dev.anachron.picture.view.chart.map;
 
 import dev.anachron.base.Enumerations;
-
-import dev.anachron.picture.view.chart.TitleWords;
-
 import dev.anachron.check.Verdict;
 import dev.anachron.check.lattice.Lattice;
 import dev.anachron.check.lattice.Level;
@@ -14,6 +11,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,10 +143,15 @@ public final class ConsistencyMapChart extends AbstractChart implements Chart {
         List<String> strongest = Lattice.strongest(judged.verdicts());
         String subtitle = strongest.isEmpty()
                 ? "no model was put to the test and held"
-                : "the strongest that held: " + Enumerations.first(strongest.size() > 3 ? 2 : 3, strongest);
+                : "the strongest that held: "
+                        + Enumerations.first(strongest.size() > 3 ? 2 : 3, strongest);
         String alt = models.entrySet().stream()
                 .map(entry -> entry.getKey().text + ": " + String.join(", ", entry.getValue()))
                 .collect(Collectors.joining("; "));
-        return TitleWords.summary(title(judged), List.of(subtitle), "Map of the consistency models. " + alt + ".", "");
+        return TitleWords.summary(
+                title(judged),
+                List.of(subtitle),
+                "Map of the consistency models. " + alt + ".",
+                "");
     }
 }

@@ -35,7 +35,10 @@ public final class NodesChart extends AbstractChart implements Chart {
         return OverTime.figure(
                 judged.run(),
                 findingHeading(
-                        judged, "Operations at " + Counts.grouped(lanes.size(), "node"), List.of(), ""),
+                        judged,
+                        "Operations at " + Counts.grouped(lanes.size(), "node"),
+                        List.of(),
+                        ""),
                 new Axis.Lanes("", lanes),
                 OperationsChart.series(
                         judged,

@@ -119,5 +119,4 @@ public final class QueueChart extends AbstractChart implements Chart {
                 words,
                 queues.isEmpty());
     }
-
 }

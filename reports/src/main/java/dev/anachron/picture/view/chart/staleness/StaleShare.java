@@ -72,8 +72,11 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
         if (reads == 0) {
             return List.of();
         }
-        return List.of(share() + " reads were stale.",
-                unanswered.isEmpty() ? "" : Counts.grouped(unanswered.size(), "other read") + " " + fate + ".");
+        return List.of(
+                share() + " reads were stale.",
+                unanswered.isEmpty()
+                        ? ""
+                        : Counts.grouped(unanswered.size(), "other read") + " " + fate + ".");
     }
 
     /** The text in the middle of a chart without marks. */

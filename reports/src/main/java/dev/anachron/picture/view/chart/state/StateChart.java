@@ -119,7 +119,9 @@ public final class StateChart extends AbstractChart implements Chart {
             board.tiles(still, node, COLUMNS / 2)
                     .forEach(tile -> told.append(", " + tile.mark() + " " + tile.words()));
         }
-        return TitleWords.summary(title(judged), List.of(board.legend(), Decisive.broken(judged)),
+        return TitleWords.summary(
+                title(judged),
+                List.of(board.legend(), Decisive.broken(judged)),
                 "What the nodes had in the end" + told + ".",
                 nodes.isEmpty() ? "no node had any data yet" : "");
     }

@@ -65,8 +65,10 @@ public final class LatencyStalenessComparison extends AbstractChart implements C
         return Optional.of(new Figure(
                 new Figure.Heading(
                         finding(places),
-                        title()
-                                + ". Diamonds are medians; lines end at p99.", alt, "", new Figure.Note("A cross marks a p99 without an answer.")),
+                        title() + ". Diamonds are medians; lines end at p99.",
+                        alt,
+                        "",
+                        new Figure.Note("A cross marks a p99 without an answer.")),
                 latency(places),
                 staleness(places),
                 series));

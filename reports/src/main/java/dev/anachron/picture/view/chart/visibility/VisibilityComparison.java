@@ -1,7 +1,5 @@
 package dev.anachron.picture.view.chart.visibility;
 
-import dev.anachron.picture.view.chart.TitleWords;
-
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.FreshAfter;
@@ -14,6 +12,7 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
+import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Scenario.Published;
@@ -187,7 +186,9 @@ public final class VisibilityComparison extends AbstractChart implements Compari
             parts.add("never stale: " + never);
         }
         String words = String.join("; ", parts);
-        return TitleWords.summary(title(), parts,
+        return TitleWords.summary(
+                title(),
+                parts,
                 "How many in a hundred reads see a write against the time since it was acknowledged. "
                         + words + ".",
                 "");
