@@ -7,7 +7,11 @@
 /** @typedef {{fromNanos: number, toNanos: number, firstEvent: number, events: number}} */
 var FilmWindow;
 
-/** @typedef {{name: string, client: boolean}} */
+/**
+ * Films of earlier releases lack all that may be undefined.
+ *
+ * @typedef {{name: string, client: boolean, shard: (string|undefined), region: (string|undefined)}}
+ */
 var FilmParty;
 
 /**
@@ -19,7 +23,7 @@ var FilmEvents;
 /**
  * @typedef {{number: !Array<number>, type: !Array<number>, text: !Array<number>, from: !Array<number>,
  *   to: !Array<number>, sent: !Float64Array, arrived: !Float64Array, ended: !Float64Array, fate: !Array<number>,
- *   why: !Array<number>}}
+ *   why: !Array<number>, answer: (!Array<number>|undefined)}}
  */
 var FilmMessages;
 
@@ -80,11 +84,18 @@ var FilmClock;
 var FilmGrip;
 
 /**
+ * @typedef {{party: number, at: !Array<number>, name: !Array<number>, setMicros: !Array<number>,
+ *   lengthMicros: !Array<number>}}
+ */
+var FilmTimeouts;
+
+/**
  * @typedef {{states: !Array<!FilmSteps>, logs: !Array<{party: number, at: !Array<number>, slot: !Array<number>,
  *   term: !Array<number>, entry: !Array<number>}>, marks: !Array<!FilmSteps>, holdings: !Array<!FilmHolding>,
  *   entries: {text: !Array<number>, id: !Array<number>, brief: !Array<number>},
  *   versions: {text: !Array<number>, position: !Array<number>, epoch: !Array<number>, count: !Array<number>},
- *   leases: !Array<!FilmLease>, clocks: !Array<!FilmClock>, grips: !Array<!FilmGrip>}}
+ *   leases: !Array<!FilmLease>, clocks: !Array<!FilmClock>, grips: !Array<!FilmGrip>,
+ *   timeouts: (!Array<!FilmTimeouts>|undefined)}}
  */
 var FilmInterior;
 
@@ -331,3 +342,86 @@ var ManualSection;
 
 /** @type {!Array<!ManualSection>} The index that dev.anachron.teach.manual.Manual writes. */
 var MANUAL_SECTIONS;
+
+// What the scripts of the cluster's picture hand to each other.
+
+/** @typedef {{x: number, y: number}} */
+var Point;
+
+/** @typedef {{x: number, y: number, width: number, height: number}} */
+var Box;
+
+/** @typedef {!Array<!Point>} */
+var Route;
+
+/**
+ * A place on a route, with its distance from the beginning and the index of the next point.
+ *
+ * @typedef {{x: number, y: number, angle: number, along: number, next: number}}
+ */
+var Spot;
+
+/** @typedef {{slot: number, term: number, committed: boolean}} */
+var LogCell;
+
+/** @typedef {{name: string, leftNanos: number, share: number}} */
+var Timeout;
+
+/**
+ * @typedef {{party: number, name: string, client: boolean, look: string, role: string, era: string, value: string,
+ *   wrong: boolean, log: !Array<!LogCell>, timeout: ?Timeout, clock: string}}
+ */
+var PartyState;
+
+/**
+ * A message at the playhead; it is told if it belongs to the story's step.
+ *
+ * @typedef {{row: number, from: number, to: number, name: string, share: number, phase: string, told: boolean,
+ *   wrong: boolean}}
+ */
+var Flight;
+
+/** @typedef {{nodes: !Array<number>, clients: !Array<number>}} */
+var Side;
+
+/**
+ * A size of cards, with the least gap between them and the most nodes that it is meant for.
+ *
+ * @typedef {{name: string, width: number, height: number, apart: number, clientWidth: number, clientHeight: number,
+ *   most: number}}
+ */
+var CardSize;
+
+/**
+ * @typedef {{nodes: !Array<number>, clients: !Array<number>, sides: !Array<!Side>, groups: !Array<string>,
+ *   width: number, height: number}}
+ */
+var LayoutRequest;
+
+/**
+ * @typedef {{width: number, height: number, size: !CardSize, sides: !Array<!Side>, cards: !Map<number, !Box>,
+ *   walls: !Array<!Box>, frames: !Array<{name: string, box: !Box, title: !Box}>}}
+ */
+var ClusterLayout;
+
+/** @typedef {{from: number, to: number, condition: string, route: !Route}} */
+var ClusterLink;
+
+/** @typedef {{link: !ClusterLink, box: !Box, angle: number}} */
+var CutMark;
+
+/** @typedef {{flight: !Flight, spot: !Spot, way: !Route, label: ?Box}} */
+var MessageMark;
+
+/** @typedef {{party: number, text: string, box: !Box}} */
+var CardTag;
+
+/** @typedef {{links: !Array<!ClusterLink>, cuts: !Array<!CutMark>, messages: !Array<!MessageMark>}} */
+var ClusterTraffic;
+
+/**
+ * An element as it shall be; its content is a text or further sketches.
+ *
+ * @typedef {{tag: string, key: string, attributes: !Object<string, ?>, content: (string|!Array<?>)}}
+ */
+var Sketch;

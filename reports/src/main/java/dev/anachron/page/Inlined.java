@@ -59,6 +59,14 @@ public record Inlined(String style, String script, String engine, String policy)
             "beside",
             "messages",
             "interior",
+            "cluster-geometry",
+            "cluster-parties",
+            "cluster-network",
+            "cluster-layout",
+            "cluster-routes",
+            "cluster-marks",
+            "cluster-elements",
+            "cluster-paint",
             "cluster",
             "loggrid",
             "state",
@@ -116,7 +124,7 @@ public record Inlined(String style, String script, String engine, String policy)
 
     /** What all pages have in common, read when the first one needs it. */
     private static final class Read {
-        static final String STYLE = resource("report.css");
+        static final String STYLE = resource("report.css") + resource("cluster.css");
         static final String SCRIPT = SCRIPTS.stream()
                 .map(name -> own(name) ? brief(resource(name)) : resource(name))
                 .collect(Collectors.joining("\n"));

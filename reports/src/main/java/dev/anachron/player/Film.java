@@ -56,7 +56,13 @@ public record Film(
      */
     public record Window(long fromNanos, long toNanos, long firstEvent, long events) {}
 
-    public record Party(String name, boolean client) {}
+    /**
+     * A node or a client.
+     *
+     * @param shard empty for clients, routers, and in an undivided cluster
+     * @param region empty for clients, and for nodes in no region
+     */
+    public record Party(String name, boolean client, String shard, String region) {}
 
     /**
      * The events.
@@ -84,6 +90,7 @@ public record Film(
      *     way at the end
      * @param fate 0 for delivered, 1 for lost, 2 for under way at the end, 3 for a delivered copy
      * @param why the cause of a loss; none if it was not lost
+     * @param answer the value in a successful answer to a client; none for other messages
      */
     public record Messages(
             Numbers number,
@@ -95,7 +102,8 @@ public record Film(
             Numbers arrived,
             Numbers ended,
             Numbers fate,
-            Numbers why) {}
+            Numbers why,
+            Numbers answer) {}
 
     /**
      * The clients' operations, in the order of their numbers.

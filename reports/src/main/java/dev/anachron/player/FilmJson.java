@@ -70,6 +70,8 @@ public final class FilmJson {
     private void party(Party party) {
         text("name", party.name());
         truth("client", party.client());
+        text("shard", party.shard());
+        text("region", party.region());
     }
 
     private void events(Events events) {
@@ -92,6 +94,7 @@ public final class FilmJson {
         column("ended", messages.ended());
         column("fate", messages.fate());
         column("why", messages.why());
+        column("answer", messages.answer());
     }
 
     private void operations(Operations operations) {
@@ -169,6 +172,15 @@ public final class FilmJson {
         objects("leases", interior.leases(), this::lease);
         objects("clocks", interior.clocks(), this::clock);
         objects("grips", interior.grips(), this::grip);
+        objects("timeouts", interior.timeouts(), this::timeouts);
+    }
+
+    private void timeouts(NodeStates.Timeouts timeouts) {
+        number("party", timeouts.party());
+        column("at", timeouts.at());
+        column("name", timeouts.name());
+        column("setMicros", timeouts.setMicros());
+        column("lengthMicros", timeouts.lengthMicros());
     }
 
     private void steps(NodeStates.Steps steps) {

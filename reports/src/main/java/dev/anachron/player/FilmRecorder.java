@@ -1,5 +1,7 @@
 package dev.anachron.player;
 
+import dev.anachron.base.Shards;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.engine.Run;
@@ -132,7 +134,10 @@ public final class FilmRecorder {
 
     private int cast(NodeId party, boolean client) {
         return places.computeIfAbsent(party, unused -> {
-            parties.add(new Party(party.name(), client));
+            Setup.Cluster cluster = judged.variant().setup().cluster();
+            Shards.Shard shard = cluster.shards().home(party);
+            String region = cluster.regions().of(party);
+            parties.add(new Party(party.name(), client, shard == null ? "" : shard.name(), region == null ? "" : region));
             return parties.size() - 1;
         });
     }

@@ -1,5 +1,9 @@
 package dev.anachron.player;
 
+
+import dev.anachron.spi.Response;
+import dev.anachron.spi.Routed;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.player.Film.Messages;
 import dev.anachron.spi.Message;
@@ -35,6 +39,7 @@ final class MessageRows {
     private final Column ended = new Column();
     private final Column fate = new Column();
     private final Column why = new Column();
+    private final Column answer = new Column();
 
     /** The message that was read last. A broadcast sends the same one to every node. */
     private @Nullable Message last;
@@ -122,7 +127,15 @@ final class MessageRows {
         ended.add(NONE);
         fate.add(UNDER_WAY);
         why.add(WordTable.NONE);
+        answer.add(answer(envelope.message));
         return sent.size() - 1;
+    }
+
+    private int answer(Message message) {
+        if (message instanceof Routed routed) {
+            return answer(routed.response());
+        }
+        return message instanceof Response.Done done ? words.number(done.value().text()) : WordTable.NONE;
     }
 
     @SuppressWarnings("ReferenceEquality") // comparing contents would take as long as reading them
@@ -151,6 +164,7 @@ final class MessageRows {
                 arrived.numbers(),
                 ended.numbers(),
                 fate.numbers(),
-                why.numbers());
+                why.numbers(),
+                answer.numbers());
     }
 }

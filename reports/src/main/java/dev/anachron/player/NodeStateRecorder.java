@@ -57,7 +57,8 @@ final class NodeStateRecorder {
                 versions(held, words),
                 leases.rows(place),
                 ClockRows.of(clocks, place),
-                grips(run.faults()));
+                grips(run.faults()),
+                TimeoutRows.of(run.states(), shots, words, place));
     }
 
     private static NodeStates.Entries entries(List<NodeStates.Log> logs, WordTable words) {

@@ -1,5 +1,6 @@
 package dev.anachron.player;
 
+
 import dev.anachron.spi.NodeState.Meaning;
 
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.List;
  * @param leases leases and promises that last until a moment of some party's own clock
  * @param clocks the clocks that were wrong at some time
  * @param grips the links that faults affected
+ * @param timeouts the longest running timer of each node
  */
 public record NodeStates(
         List<Steps> states,
@@ -28,7 +30,8 @@ public record NodeStates(
         Versions versions,
         List<Lease> leases,
         List<Clock> clocks,
-        List<Grip> grips) {
+        List<Grip> grips,
+        List<Timeouts> timeouts) {
 
     /**
      * The changes of one value of a node.
@@ -122,4 +125,14 @@ public record NodeStates(
      * @param cut for each link, 1 if no message came through, 0 if some did
      */
     public record Grip(int fault, Numbers from, Numbers to, Numbers cut) {}
+
+    /**
+     * The changes of a node's longest running timer.
+     *
+     * @param at the times, as differences
+     * @param name the timer's name; -1 if none runs
+     * @param setMicros when it was set by the node's monotonic clock, less the row's time; mostly 0
+     * @param lengthMicros for how long it was set
+     */
+    public record Timeouts(int party, Numbers at, Numbers name, Numbers setMicros, Numbers lengthMicros) {}
 }

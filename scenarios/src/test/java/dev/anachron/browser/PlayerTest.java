@@ -100,7 +100,7 @@ class PlayerTest {
             opened.until("Anachron.stage.at >= 2e9");
             assertThat(opened.seconds()).isGreaterThan(before);
             assertThat(step.textContent()).doesNotContain("All is well");
-            assertThat(opened.in(1, ".view[data-view=cluster] canvas").isVisible())
+            assertThat(opened.in(1, ".view[data-view=cluster] .cluster").isVisible())
                     .isTrue();
             assertThat(opened.in(1, ".view[data-view=messages] canvas").isVisible())
                     .isTrue();

@@ -34,7 +34,7 @@ class RestartTest {
             opened.press("ArrowRight");
             assertThat(event(opened)).isEqualTo(event + 1);
             opened.seeAll();
-            assertThat(opened.in(1, ".view[data-view=cluster] canvas").count()).isEqualTo(1);
+            assertThat(opened.in(1, ".view[data-view=cluster] .cluster").count()).isEqualTo(1);
         }
     }
 

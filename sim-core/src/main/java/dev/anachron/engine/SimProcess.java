@@ -1,5 +1,6 @@
 package dev.anachron.engine;
 
+
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
@@ -399,8 +400,13 @@ final class SimProcess {
     void arm(Timer timer, long localDueNanos) {
         Timers.Entry entry = timers.arm(timer, localDueNanos, clock.trueAt(localDueNanos));
         entry.cause = recorder.cause();
+        entry.localSetNanos = clock.monotonicNanos();
         entry.properlyDueNanos = clock.trueAtOwnPace(localDueNanos, entry.dueNanos);
         ask(entry);
+    }
+
+    Timers.@Nullable Entry longestTimer() {
+        return timers.longest();
     }
 
     /** Lets the queue ask after the timer when it is due, unless it will ask before. */

@@ -24,11 +24,15 @@ final class Watch {
     private final Map<SimProcess, Seen> nodes = new LinkedHashMap<>();
     private final List<States.Change> changes = new ArrayList<>();
     private final List<States.Leased> leases = new ArrayList<>();
+    private final List<States.Timeout> timeouts = new ArrayList<>();
 
     private static final class Seen {
         NodeState state = DOWN;
         long atNanos;
         boolean unseen;
+
+        /** The generation of its longest running timer; 0 for none. */
+        long timer;
     }
 
     /**
@@ -64,6 +68,18 @@ final class Watch {
         NodeState now = process.isUp() ? process.state() : DOWN;
         seen.state = now;
         compare(process, seen.atNanos, before, now);
+        lookAtTimers(process, seen);
+    }
+
+    private void lookAtTimers(SimProcess process, Seen seen) {
+        Timers.Entry longest = process.longestTimer();
+        long generation = longest == null ? 0 : longest.generation;
+        if (generation != seen.timer) {
+            seen.timer = generation;
+            timeouts.add(longest == null
+                    ? new States.Timeout(seen.atNanos, process.id, null, 0, 0)
+                    : new States.Timeout(seen.atNanos, process.id, longest.timer, longest.localSetNanos, longest.lengthNanos()));
+        }
     }
 
     private void compare(SimProcess process, long atNanos, NodeState before, NodeState now) {
@@ -130,6 +146,6 @@ final class Watch {
     }
 
     States states() {
-        return new States(List.copyOf(changes), List.copyOf(leases));
+        return new States(List.copyOf(changes), List.copyOf(leases), List.copyOf(timeouts));
     }
 }

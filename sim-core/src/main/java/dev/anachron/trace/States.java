@@ -1,5 +1,9 @@
 package dev.anachron.trace;
 
+
+import dev.anachron.spi.Timer;
+
+
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.RoleKind;
@@ -12,8 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param changes the changes of roles and fields
  * @param leases the leases that began, were extended, or ended early
+ * @param timeouts the changes of each node's longest running timer
  */
-public record States(List<Change> changes, List<Leased> leases) {
+public record States(List<Change> changes, List<Leased> leases, List<Timeout> timeouts) {
+
+    /** Without time-outs. */
+    public States(List<Change> changes, List<Leased> leases) {
+        this(changes, leases, List.of());
+    }
     /** For a run whose states were not recorded. */
     public static final States NONE = new States(List.of(), List.of());
 
@@ -49,6 +59,14 @@ public record States(List<Change> changes, List<Leased> leases) {
      * @param lease null if the node no longer has it
      */
     public record Leased(long atNanos, NodeId node, String name, NodeState.@Nullable Lease lease) {}
+
+    /**
+     * A node's longest running timer from a moment on. Shorter ones mostly repeat something while it runs.
+     *
+     * @param timer null if none runs
+     * @param setNanos when it was set, by the node's monotonic clock
+     */
+    public record Timeout(long atNanos, NodeId node, @Nullable Timer timer, long setNanos, long lengthNanos) {}
 
     public boolean isEmpty() {
         return changes.isEmpty();

@@ -36,6 +36,9 @@
     this.leases = film.parties.map(function () { return []; });
     this.clocks = new Map();
     this.grips = data.grips;
+    this.timeouts = new Map((data.timeouts || []).map(function (steps) {
+      return [steps.party, Object.assign({}, steps, { at: summed(steps.at) })];
+    }));
     /** Where versions stand beside each other, none of them need be the newer one. */
     this.inOrder = data.versions.count.every(function (count) { return count === 1; });
     this.versions = new Map(data.versions.text.map(function (word, row) {
@@ -211,19 +214,42 @@
         : { until: lease.until[row], ends: lease.ends[row], over: lease.ends[row] <= nanos };
     },
 
-    /** Calls back with every link that a fault has in its hands. */
-    eachGrip: function (nanos, visit) {
+    /**
+     * A node's running time-out, by its own clock.
+     *
+     * @param {number} party
+     * @param {number} nanos
+     * @return {?Timeout}
+     */
+    timeout: function (party, nanos) {
+      var steps = this.timeouts.get(party);
+      var row = steps === undefined ? NONE : rowAt(steps, nanos);
+      if (row === NONE || steps.name[row] === NONE) {
+        return null;
+      }
+      var length = Math.max(1, steps.lengthMicros[row] * 1e3);
+      var passed = nanos + this.clock(party, nanos).monotonic - steps.at[row] - steps.setMicros[row] * 1e3;
+      var left = Math.max(0, Math.min(length, length - passed));
+      return { name: this.film.word(steps.name[row]), leftNanos: left, share: left / length };
+    },
+
+    /**
+     * The links of each fault that is active.
+     *
+     * @param {number} nanos
+     * @return {!Array<!FilmGrip>}
+     */
+    gripsAt: function (nanos) {
       var film = this.film;
-      this.grips.forEach(function (grip) {
+      return this.grips.filter(function (grip) {
         var fault = film.faults[grip.fault];
-        if (fault.atNanos <= nanos && nanos < fault.untilNanos) {
-          for (var i = 0; i < grip.from.length; i++) {
-            visit(grip.from[i], grip.to[i], grip.cut[i] === 1, grip.fault);
-          }
-        }
+        return fault.atNanos <= nanos && (nanos < fault.untilNanos || fault.untilNanos >= film.endNanos);
       });
     }
   };
+
+  /** The colours of the entries of logs, by their terms. */
+  Anachron.TERM_COLOURS = ['#009e73', '#7b52ab', '#cc79a7', '#999933', '#868e97', '#c3cad2'];
 
   /** Compares the newest of each, by position, then by epoch: 7@2 is older than 8@1. */
   Anachron.compareVersions = function (a, b) {

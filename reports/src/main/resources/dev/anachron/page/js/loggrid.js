@@ -7,7 +7,6 @@
   var LEFT = 92;
   var MARKS = 16;
   var BEHIND = 4;
-  var TERMS = ['#009e73', '#7b52ab', '#cc79a7', '#999933', '#868e97', '#c3cad2'];
 
   /**
    * @param {!Anachron.Film} film
@@ -140,7 +139,7 @@
     function drawEntry(context, colours, entry, left, y, state) {
       var width = view.cell - 6;
       var height = ROW - MARKS - 8;
-      context.fillStyle = TERMS[entry.term % TERMS.length];
+      context.fillStyle = Anachron.TERM_COLOURS[entry.term % Anachron.TERM_COLOURS.length];
       var alpha = context.globalAlpha;
       context.globalAlpha = alpha * (Anachron.theme === 'dark' ? 0.42 : 0.38);
       context.fillRect(left + 3, y, width, height);

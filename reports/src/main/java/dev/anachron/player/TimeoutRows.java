@@ -1,0 +1,49 @@
+package dev.anachron.player;
+
+import java.util.ArrayList;
+import dev.anachron.report.DescriptionParts;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.anachron.base.NodeId;
+
+import dev.anachron.spi.Timer;
+import dev.anachron.trace.States;
+import java.util.function.ToIntFunction;
+
+/** Records the running time-outs of nodes. */
+final class TimeoutRows {
+    private static final long NANOS_PER_MICRO = 1_000;
+
+    private TimeoutRows() {}
+
+    static List<NodeStates.Timeouts> of(
+            States states, RecordingWindows shots, WordTable words, ToIntFunction<NodeId> place) {
+        Map<NodeId, Track> tracks = new LinkedHashMap<>();
+        for (States.Timeout timeout : states.timeouts()) {
+            step(tracks.computeIfAbsent(timeout.node(), unused -> new Track(shots, words, 4)), timeout);
+        }
+        List<NodeStates.Timeouts> rows = new ArrayList<>();
+        tracks.forEach((node, track) -> {
+            track.end();
+            rows.add(new NodeStates.Timeouts(
+                    place.applyAsInt(node), track.differences(), track.numbers(0), track.numbers(1), track.numbers(2)));
+        });
+        return rows;
+    }
+
+    private static void step(Track track, States.Timeout timeout) {
+        Timer timer = timeout.timer();
+        if (timer == null) {
+            track.nothing(timeout.atNanos());
+            return;
+        }
+        // The last value is not written; it makes a step of a timer that is set again for the same length.
+        track.step(
+                timeout.atNanos(),
+                DescriptionParts.name(timer),
+                (timeout.setNanos() - timeout.atNanos()) / NANOS_PER_MICRO,
+                timeout.lengthNanos() / NANOS_PER_MICRO,
+                timeout.setNanos());
+    }
+}

@@ -1,0 +1,66 @@
+// Brings elements up to date instead of replacing them, so that they keep the focus and can be clicked while they move.
+(function () {
+  'use strict';
+
+  const SVG_TAGS = ['svg', 'path', 'rect'];
+  /** @type {!WeakMap<!Element, !Sketch>} */
+  const drawn = new WeakMap();
+
+  /**
+   * @param {!Element} element
+   * @param {!Sketch} sketch
+   */
+  function update(element, sketch) {
+    const before = drawn.get(element) || { attributes: {}, content: null };
+    drawn.set(element, sketch);
+    for (const [name, value] of Object.entries(sketch.attributes)) {
+      if (before.attributes[name] === value || name === 'key') {
+        continue;
+      }
+      if (name === 'style') {
+        element.style.cssText = value; // the page's policy forbids the attribute
+      } else {
+        element.setAttribute(name, value);
+      }
+    }
+    if (typeof sketch.content !== 'string') {
+      Anachron.patch(element, sketch.content);
+    } else if (sketch.content !== before.content) {
+      element.textContent = sketch.content;
+    }
+  }
+
+  /**
+   * Gives an element these children. Each is recognised by its {@code key}, or else by its class.
+   *
+   * @param {!Element} parent
+   * @param {!Array<!Sketch>} sketches
+   */
+  Anachron.patch = function (parent, sketches) {
+    const wanted = new Set(sketches.map(sketch => sketch.key));
+    const old = new Map(Array.from(parent.children, child => [drawn.get(child).key, child]));
+    old.forEach((child, key) => wanted.has(key) || child.remove());
+    let next = parent.firstElementChild;
+    sketches.forEach(sketch => {
+      const element = old.get(sketch.key) || (SVG_TAGS.includes(sketch.tag)
+        ? document.createElementNS('http://www.w3.org/2000/svg', sketch.tag) : document.createElement(sketch.tag));
+      update(element, sketch);
+      if (element === next) {
+        next = element.nextElementSibling;
+      } else {
+        parent.insertBefore(element, next);
+      }
+    });
+  };
+
+  /**
+   * @param {string} tag
+   * @param {!Object<string, ?>} attributes
+   * @param {(string|!Array<?Sketch>)=} content a text, or children of which null is left out
+   * @return {!Sketch}
+   */
+  Anachron.sketch = function (tag, attributes, content = '') {
+    return { tag, attributes, key: String(attributes['key'] ?? attributes['class']),
+      content: typeof content === 'string' ? content : content.flatMap(child => (child ? [child] : [])) };
+  };
+}());
