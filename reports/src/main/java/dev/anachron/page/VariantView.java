@@ -267,7 +267,7 @@ public record VariantView(
         Why told = focus != null
                 ? why(judged, focus)
                 : mark.wrong()
-                        ? unpromised(judged, subject, mark)
+                        ? unpromised(judged, subject)
                         : WhyItHeld.why(judged, reference, promise, mark);
         Why why = Steps.captioned(judged)
                 ? Captions.among(told, judged)
@@ -388,7 +388,7 @@ public record VariantView(
     }
 
     /** The explanation of an error that breaks no promise. */
-    private static Why unpromised(Judged judged, Subject subject, VariantHeadline mark) {
+    private static Why unpromised(Judged judged, Subject subject) {
         boolean kept = Findings.names(judged.findings(), Status.INVALID).isEmpty();
         String heading =
                 Texts.sentence(ResultSentences.clause(judged, subject.in(judged).name()));

@@ -1,5 +1,7 @@
 package dev.anachron.explain;
 
+import java.util.NavigableMap;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.ZnodeRequest;
@@ -43,7 +45,7 @@ final class AbandonedNodes {
 
     /** The creations of the nodes that were there from one moment to another, in their order. */
     private static List<Noted> queue(String lock, long fromNanos, long toNanos, Trace trace) {
-        SortedMap<Long, Noted> byToken = new TreeMap<>();
+        NavigableMap<Long, Noted> byToken = new TreeMap<>();
         Set<Long> gone = new TreeSet<>();
         trace.of(Noted.class).takeWhile(noted -> noted.atNanos() <= toNanos).forEach(noted -> {
             if (noted.atNanos() <= fromNanos

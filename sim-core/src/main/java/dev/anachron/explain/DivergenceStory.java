@@ -29,9 +29,7 @@ final class DivergenceStory {
                 .orElse(0);
         long endNanos = Math.max(one.returnedNanos(), other.returnedNanos());
         Conclusion diverged = new Conclusion.Diverged(
-                endNanos,
-                other,
-                one,
+                endNanos, /* operation= */ other, /* other= */ one,
                 Math.min(one.invokedNanos(), other.invokedNanos()) - changedNanos);
         Optional<Copy.KeptLast> here = keptLast(one, other.version(), story.trace());
         Optional<Copy.KeptLast> there = keptLast(other, one.version(), story.trace());

@@ -151,16 +151,15 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
      * @param rank only the messages with the lowest rank are told, and none with a negative one
      */
     List<Path.Messages> messages(ToLongFunction<Path.Messages> rank) {
-        Map<Integer, Path.Messages> byFault = new LinkedHashMap<>();
+        Map<Object, Path.Messages> byFault = new LinkedHashMap<>();
         List<Path.Messages> links = traffic.messages.byLink().stream()
                 .filter(some -> matters(some) && rank.applyAsLong(some) >= 0)
                 .sorted(Comparator.comparingLong(rank).thenComparingLong(some -> -some.count()))
                 .toList();
-        Map<Integer, Long> ranks = new TreeMap<>();
+        Map<Object, Long> ranks = new LinkedHashMap<>();
         for (Path.Messages some : links) {
             FaultChanged fault = some.fault();
-            int key = fault == null
-                    ? -1 - some.end().ordinal()
+            Object key = fault == null ? some.end()
                     : story.causes.planned().applyAsInt(fault);
             ranks.putIfAbsent(key, rank.applyAsLong(some));
             if (ranks.getOrDefault(key, 0L) == rank.applyAsLong(some)) {
@@ -193,14 +192,14 @@ record Obstacles(StoryBuilder story, Traffic traffic) {
 
     /** The sides of a necessary partition, if it is complete and all nodes can be placed. */
     Optional<OutageClaim.Sides> sides(NodeId client) {
-        SortedSet<NodeId> near = traffic.connected(List.of(client));
+        Set<NodeId> near = traffic.connected(List.of(client));
         List<NodeId> beyond = traffic.messages.byLink().stream()
                 .filter(some -> isCut(some)
                         && traffic.messages.isNeeded(some)
                         && near.containsAll(some.by()) != near.containsAll(some.to()))
                 .flatMap(some -> (near.containsAll(some.by()) ? some.to() : some.by()).stream())
                 .toList();
-        SortedSet<NodeId> far = traffic.connected(beyond);
+        Set<NodeId> far = traffic.connected(beyond);
         List<NodeId> nodes = WaitStories.nodes(story.part);
         boolean torn = traffic.messages.byLink().stream()
                 .anyMatch(some ->

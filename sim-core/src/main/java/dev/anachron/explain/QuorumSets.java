@@ -42,7 +42,7 @@ record QuorumSets(StoryBuilder story, Change change) {
                 .map(ReplicaState::node)
                 .toList();
         List<NodeId> having = Tally.union(holders, hinted);
-        SortedSet<NodeId> replicas = acknowledged.cause() == made.cause()
+        Set<NodeId> replicas = acknowledged.cause() == made.cause()
                 ? new TreeSet<>()
                 : replied(made, acknowledged);
         boolean traced = acknowledged.cause() == made.cause()
@@ -86,12 +86,12 @@ record QuorumSets(StoryBuilder story, Change change) {
     }
 
     /** The nodes whose reply to the coordinator's copy it had handled. Copies in replies to other readers do not count. */
-    private SortedSet<NodeId> replied(Noted made, Noted acknowledged) {
+    private Set<NodeId> replied(Noted made, Noted acknowledged) {
         NodeId coordinator = made.node();
         Set<Integer> timers = new TreeSet<>();
         Set<Integer> receipts = new TreeSet<>();
         Set<Long> followed = new TreeSet<>();
-        SortedSet<NodeId> replied = new TreeSet<>();
+        Set<NodeId> replied = new TreeSet<>();
         story.trace().events().stream()
                 .dropWhile(event -> event.atNanos() < made.atNanos())
                 .takeWhile(event -> !event.equals(acknowledged))

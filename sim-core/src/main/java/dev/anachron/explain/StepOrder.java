@@ -67,7 +67,7 @@ final class StepOrder {
     }
 
     private static boolean is(TraceEvent event, @Nullable TraceEvent told) {
-        return event instanceof ProcessChanged one && told instanceof ProcessChanged other
+        return (event instanceof ProcessChanged one && told instanceof ProcessChanged other)
                 ? one.node().equals(other.node())
                         && one.change() == other.change()
                         && one.fault() == other.fault()

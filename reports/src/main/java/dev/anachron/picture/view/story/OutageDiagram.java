@@ -155,7 +155,7 @@ final class OutageDiagram {
         }
         List<Segment> answers = scene.part().history().operations().stream()
                 .filter(one -> one.ok() && one.client().equals(party))
-                .map(one -> (int) (scale.x(one.returnedNanos()) / 3) * 3)
+                .map(one -> 3 * (int) (scale.x(one.returnedNanos()) / 3))
                 .filter(x -> x > scale.left() && x < scale.right() - 3)
                 .distinct()
                 .map(x -> new Segment(x, y - 7, x, y + 7))

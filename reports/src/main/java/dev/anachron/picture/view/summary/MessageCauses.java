@@ -57,9 +57,11 @@ final class MessageCauses {
                 add(sends.get(came.id()), came.atNanos(), Fate.CAME, came.number());
             } else if (event instanceof Dropped lost) {
                 add(underWay.remove(lost.id()), lost.atNanos(), Fate.LOST, TraceEvent.NO_INPUT);
-            } else if (event.atNanos() > untilNanos || !records.shows(event.atNanos())) {
+            }
+            if (event.atNanos() > untilNanos || !records.shows(event.atNanos())) {
                 continue;
-            } else if (event instanceof Sent sent) {
+            }
+            if (event instanceof Sent sent) {
                 sends.put(sent.id(), sent);
                 underWay.put(sent.id(), sent);
             } else if (event instanceof TimerFired timer) {
