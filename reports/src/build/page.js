@@ -369,7 +369,7 @@ var Timeout;
 
 /**
  * @typedef {{party: number, name: string, client: boolean, look: string, role: string, era: string, value: string,
- *   wrong: boolean, log: !Array<!LogCell>, timeout: ?Timeout, clock: string}}
+ *   wrong: boolean, log: !Array<!LogCell>, timeout: ?Timeout, notes: !Array<string>}}
  */
 var PartyState;
 
@@ -416,7 +416,10 @@ var MessageMark;
 /** @typedef {{party: number, text: string, box: !Box}} */
 var CardTag;
 
-/** @typedef {{links: !Array<!ClusterLink>, cuts: !Array<!CutMark>, messages: !Array<!MessageMark>}} */
+/**
+ * @typedef {{links: !Array<!ClusterLink>, cuts: !Array<!CutMark>, tags: !Array<!CardTag>,
+ *   messages: !Array<!MessageMark>}}
+ */
 var ClusterTraffic;
 
 /**

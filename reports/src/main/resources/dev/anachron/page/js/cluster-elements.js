@@ -38,7 +38,7 @@
    */
   Anachron.patch = function (parent, sketches) {
     const wanted = new Set(sketches.map(sketch => sketch.key));
-    const old = new Map(Array.from(parent.children, child => [drawn.get(child).key, child]));
+    const old = new Map(Array.from(parent.children).map(child => [drawn.get(child).key, child]));
     old.forEach((child, key) => wanted.has(key) || child.remove());
     let next = parent.firstElementChild;
     sketches.forEach(sketch => {

@@ -7,17 +7,21 @@
 
   /** @type {!Array<!CardSize>} The largest that fits is taken. The style sheet knows them by name. */
   const SIZES = [
-    { name: 'large', width: 168, height: 116, apart: 40, clientWidth: 148, clientHeight: 52, most: 9 },
+    { name: 'large', width: 168, height: 122, apart: 40, clientWidth: 148, clientHeight: 52, most: 9 },
     { name: 'medium', width: 128, height: 88, apart: 34, clientWidth: 124, clientHeight: 46, most: 9 },
     { name: 'little', width: 92, height: 60, apart: 28, clientWidth: 96, clientHeight: 40, most: 16 },
     { name: 'tiny', width: 44, height: 32, apart: 4, clientWidth: 72, clientHeight: 32, most: Infinity }
   ];
+  /** For three or four columns on a phone. */
+  const SLIM = [78, 64].map(width => /** @type {!CardSize} */ (Object.assign({}, SIZES[2], { width, apart: 24 })));
   const MARGIN = 12;
   const TITLE = 24;
   const WALL = 12;
   const LEAST_CLIENT_WIDTH = 64;
   /** A ring hides no link behind a node, so it is preferred to a grid with gaps up to this many times as wide. */
   const RING_BONUS = 4;
+  /** Raises the two outer nodes of five, whose links to the lower two would be too short for a message. */
+  const SHOULDERS = 1.6;
 
   /**
    * @param {number} count
@@ -27,7 +31,7 @@
   function ring(count, turn) {
     return Array.from({ length: count }, (unused, i) => {
       const angle = 2 * Math.PI * (i - turn) / count;
-      return { x: Math.sin(angle), y: -Math.cos(angle) };
+      return { x: Math.sin(angle), y: (1 - Math.cos(angle)) ** (count === 5 && turn === 0 ? SHOULDERS : 1) };
     });
   }
 
@@ -41,6 +45,29 @@
       const y = Math.floor(i / columns);
       return { x: i % columns - Math.min(columns, count - y * columns) / 2, y };
     });
+  }
+
+  /**
+   * @param {number} count at least six
+   * @return {!Array<!Point>} a flat ring: a row above, a row below, and one node at each end
+   */
+  function oval(count) {
+    const row = (/** number */ length, /** number */ y) =>
+      Array.from({ length }, (unused, i) => ({ x: y * ((length - 1) / 2 - i), y }));
+    const below = Math.ceil(count / 2) - 1;
+    const end = below / 2 - 0.2;
+    return [...row(count - 2 - below, -1), { x: end, y: 0 }, ...row(below, 1), { x: -end, y: 0 }];
+  }
+
+  /**
+   * @param {number} count
+   * @return {!Array<!Array<!Point>>} the shapes with a free middle
+   */
+  function ringsOf(count) {
+    if (count === 2 || count > 12) {
+      return count === 2 ? [grid(2, 2)] : [];
+    }
+    return [ring(count, count === 4 ? 0.5 : 0), count >= 6 ? oval(count) : ring(count, 0.5)];
   }
 
   /**
@@ -66,16 +93,18 @@
     if (columns < 1 || room.height < size.height) {
       return null;
     }
-    const rings = count === 2 ? [grid(2, 2)] : count <= 12 ? [ring(count, count === 4 ? 0.5 : 0), ring(count, 0.5)] : [];
+    const rings = ringsOf(count);
     const grids = [columns, columns - 1, columns - 2].filter(one => one > 0).map(one => grid(count, one));
     let best = null;
     let bestScore = 0;
     [...rings, ...grids].forEach((shape, place) => {
       const xs = stretched(shape.map(one => one.x), room.x, Math.min(room.width - size.width, 260 + 75 * count));
-      const ys = stretched(shape.map(one => one.y), room.y, room.height - size.height);
+      const free = room.height - size.height;
+      const isRow = shape.every(one => one.y === shape[0].y);
+      const ys = stretched(shape.map(one => one.y), room.y - (isRow ? free / 4 : 0), free);
       const boxes = xs.map((x, i) => boxAt({ x, y: ys[i] }, size.width, size.height));
       const least = Math.min(...boxes.map((box, i) => Math.min(...boxes.slice(0, i).map(other => gap(box, other)))));
-      const score = Math.min(least, 150) * (place < rings.length && (count > 2 || least > 100) ? RING_BONUS : 1);
+      const score = Math.min(least, 150) * (place < rings.length && (count > 2 || least > 70) ? RING_BONUS : 1);
       if (least >= size.apart && score > bestScore + 1) {
         [best, bestScore] = [boxes, score];
       }
@@ -114,6 +143,8 @@
       this.request = request;
       this.size = size;
       this.framed = framed;
+      // A single node needs room only for the names of its messages, which small clusters can afford.
+      this.bias = request.nodes.length <= 4 && request.width > 500 ? 0.4 : 0.75;
       this.rowHeight = size.clientHeight + MARGIN * 2;
       /** @type {!ClusterLayout} */
       this.layout = { width: request.width, height, size, sides: request.sides, cards: new Map(), walls: [], frames: [] };
@@ -157,7 +188,7 @@
     need(side) {
       const each = this.size.width + (this.framed ? 3 * MARGIN : 0);
       return { least: Math.max(LEAST_CLIENT_WIDTH, this.groupsOf(side.nodes).length * each - (this.framed ? MARGIN : 0)),
-        weight: Math.max(side.nodes.length, side.clients.length) - 0.75 };
+        weight: Math.max(side.nodes.length, side.clients.length) - this.bias };
     }
 
     /**
@@ -201,6 +232,23 @@
   }
 
   /**
+   * @param {!LayoutRequest} request
+   * @param {!Array<!CardSize>} sizes
+   * @param {number} mostHeight
+   * @param {boolean} framed
+   * @return {?ClusterLayout} the lowest, with the largest cards that fit into it
+   */
+  function lowest(request, sizes, mostHeight, framed) {
+    for (let height = request.height; height <= mostHeight; height += Math.round(mostHeight / 20)) {
+      const found = sizes.map(size => new Placement(request, size, height, framed)).find(one => one.placeAll());
+      if (found) {
+        return found.layout;
+      }
+    }
+    return null;
+  }
+
+  /**
    * If the parties do not fit, the picture gets smaller cards, then more height, then loses its frames, and at last the
    * lines between the sides.
    *
@@ -215,11 +263,10 @@
     for (let most = 1.6 * request.height; ; most *= 2) {
       for (const tried of [request, joined]) {
         for (const framed of groups.some(Boolean) ? [true, false] : [false]) {
-          for (let height = request.height; height <= most; height += Math.round(most / 20)) {
-            const found = sizes.map(size => new Placement(tried, size, height, framed)).find(one => one.placeAll());
-            if (found) {
-              return found.layout;
-            }
+          const found = lowest(tried, sizes, most, framed)
+            || lowest(tried, SLIM.filter(size => nodes.length <= size.most), most, framed);
+          if (found) {
+            return found;
           }
         }
       }

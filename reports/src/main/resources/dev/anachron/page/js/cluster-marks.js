@@ -7,6 +7,8 @@
   /** Healthy links without a message are drawn only up to this many nodes; more would be a net that says nothing. */
   const LINKED_NODES = 5;
   const CUT_SIZES = [26, 18];
+  /** The mark of a cut keeps this far from cards if it can, since it would displace their tags. */
+  const TAG_ROOM = 32;
   const DOT = 24;
   const LABEL_HEIGHT = 24;
   const MOST_LABELS = 12;
@@ -26,6 +28,15 @@
       distances.push(...[first - off, first + off].filter(one => one >= end && one <= length - end));
     }
     return distances.map(one => spotAt(route, one));
+  }
+
+  /**
+   * @param {!Spot} spot
+   * @param {number} by
+   * @return {!Spot} to the right of its route
+   */
+  function aside({ x, y, angle, along, next }, by) {
+    return { x: x - by * Math.sin(angle), y: y + by * Math.cos(angle), angle, along, next };
   }
 
   Anachron.ClusterMarks = class {
@@ -86,12 +97,14 @@
       const others = all.filter(other => other !== link);
       const working = others.filter(other => other.condition !== 'cut');
       const taken = [...this.cards, ...this.titles, ...this.layout.walls, ...this.cuts.map(cut => cut.box)];
-      const spots = spotsNear(link.route, lengthOf(link.route) / 2, 6);
+      const isAtCard = (/** !Spot */ spot) => Number(this.cards.some(card => contains(grown(card, TAG_ROOM), spot)));
+      const spots = spotsNear(link.route, lengthOf(link.route) / 2, 6).sort((a, b) => isAtCard(a) - isAtCard(b));
       for (const avoided of [others, working, working.filter(other => this.lasting.includes(other))]) {
         for (const size of CUT_SIZES) {
           const spot = spots.find(one => {
             const box = boxAt(one, size + 4, size + 4);
-            return taken.every(other => gap(box, other) >= 0) && !avoided.some(other => touches(other.route, box));
+            return contains(grown(this.routes.room, -size / 2), one) && taken.every(other => gap(box, other) >= 0)
+              && !avoided.some(other => touches(other.route, box));
           });
           if (spot) {
             this.cuts.push({ link, box: boxAt(spot, size, size), angle: spot.angle });
@@ -128,11 +141,13 @@
       const route = this.routes.route(flight.from, flight.to);
       const length = lengthOf(route);
       const lost = flight.phase === 'lost';
-      const reach = lost || flight.phase === 'travels' ? this.reach(flight, route) : Infinity;
-      const along = !lost ? Math.min(reach, flight.share * length) : reach < Infinity ? reach : length / 2;
+      // A message that left before the cut still arrives.
+      const reach = lost ? this.reach(flight, route) : Infinity;
+      const along = reach < Infinity ? reach : flight.share * length;
       const spots = spotsNear(route, along, 6);
-      const spot = spots.find(one => one.along <= reach && placed.every(other => distance(one, other.spot) >= DOT)) || spots[0];
-      return { flight, spot, way: part(route, 0, lost ? spot.along : Math.min(reach, length)), label: null };
+      const isFree = (/** !Spot */ one) => one.along <= reach && placed.every(other => distance(one, other.spot) >= DOT);
+      const spot = spots.find(isFree) || [1, -1, 2, -2].map(lane => aside(spots[0], lane * (DOT + 1))).find(isFree) || spots[0];
+      return { flight, spot, way: part(route, 0, lost ? spot.along : length), label: null };
     }
 
     /**
@@ -146,18 +161,19 @@
       const shifts = [[0, -y], [0, y], [x, 0], [-x, 0],
         ...[x - DOT, DOT - x, x, -x].flatMap(across => [[across, -y], [across, y]])];
       const room = boxAt(this.routes.room, this.layout.width - width, this.layout.height - LABEL_HEIGHT);
+      const inside = (/** number */ across) => Math.max(width / 2 + 1, Math.min(across, this.layout.width - width / 2 - 1));
       return (message.flight.told ? spotsNear(message.way, message.spot.along, 12) : [message.spot])
-        .flatMap(spot => shifts.map(shift => boxAt({ x: spot.x + shift[0], y: spot.y + shift[1] }, width, LABEL_HEIGHT)))
+        .flatMap(spot => shifts.map(shift => boxAt({ x: inside(spot.x + shift[0]), y: spot.y + shift[1] }, width, LABEL_HEIGHT)))
         .find(box => contains(room, box) && taken.every(other => gap(box, other) >= 1)) || null;
     }
 
     /**
      * @param {!Array<!Flight>} flights the most important first
-     * @param {!Array<!Box>} tags further texts that no name may hide
+     * @param {!Array<!CardTag>} wantedTags
      * @param {function(!Flight): number} labelWidth
      * @return {!ClusterTraffic}
      */
-    traffic(flights, tags, labelWidth) {
+    traffic(flights, wantedTags, labelWidth) {
       const messages = [];
       const used = new Map();
       flights.forEach(flight => {
@@ -170,7 +186,8 @@
       });
       const passing = Array.from(used.values());
       const cuts = this.cuts.filter(cut => !passing.some(link => touches(link.route, grown(cut.box, 1))));
-      const taken = [...this.cards.map(card => grown(card, 7)), ...this.titles, ...tags, ...this.layout.walls,
+      const tags = wantedTags.filter(tag => cuts.every(cut => gap(cut.box, tag.box) >= 0));
+      const taken = [...this.cards.map(card => grown(card, 7)), ...this.titles, ...tags.map(tag => tag.box), ...this.layout.walls,
         ...cuts.map(cut => cut.box), ...messages.map(message => boxAt(message.spot, DOT, DOT))];
       messages.slice(0, MOST_LABELS).forEach(message => {
         message.label = this.placeLabel(message, labelWidth(message.flight), taken);
@@ -178,7 +195,7 @@
           taken.push(message.label);
         }
       });
-      return { links: [...this.lasting, ...passing], cuts, messages };
+      return { links: [...this.lasting, ...passing], cuts, tags, messages };
     }
   };
 }());

@@ -110,13 +110,15 @@
     const age = at - messages.sent[row];
     const lasts = Math.min(messages.arrived[row], messages.ended[row]) - messages.sent[row];
     const ended = messages.ended[row] <= at;
+    const lost = ended && messages.fate[row] === LOST;
+    const last = lost && !Anachron.inside(film).isDown(messages.to[row], messages.ended[row]) ? 0.5 : 1;
     return {
       row, told,
       from: messages.from[row],
       to: messages.to[row],
       name: nameOf(film, row),
-      share: age >= lasts ? 1 : Math.max(age / lasts, START_SHARE * age / (age + START_NANOS)),
-      phase: ended ? (messages.fate[row] === LOST ? 'lost' : 'arrived') : age >= lasts ? 'waits' : 'travels',
+      share: age >= lasts ? last : Math.max(age / lasts, START_SHARE * age / (age + START_NANOS)),
+      phase: lost ? 'lost' : ended ? 'arrived' : age >= lasts ? 'waits' : 'travels',
       wrong: ended && film.isWrongAnswer(row)
     };
   }

@@ -8,12 +8,12 @@
   const TARGET = 32;
   const RING = 6;
   const PHASES = { 'travels': 'under way', 'waits': 'waiting', 'lost': 'lost', 'arrived': 'arrived' };
-  /** By the size of a card: the letters of names, values and roles in pixels, and the entries of a log. */
+  /** By the size of a card: the letters of names, values, roles and a log's terms in pixels. */
   const DETAILS = {
-    'large': { name: 25, value: 21, role: 17, entries: 5 },
-    'medium': { name: 20, value: 17, role: 15, entries: 4 },
-    'little': { name: 17, value: 14, role: 12, entries: 3 },
-    'tiny': { name: 13, value: 0, role: 0, entries: 0 }
+    'large': { name: 25, value: 21, role: 17, term: 16 },
+    'medium': { name: 20, value: 17, role: 15, term: 14 },
+    'little': { name: 17, value: 14, role: 12, term: 12 },
+    'tiny': { name: 13, value: 0, role: 0, term: 0 }
   };
   const LEAST_LETTERS = 12;
   const ruler = /** @type {!CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
@@ -72,6 +72,21 @@
 
   /**
    * @param {!Array<!LogCell>} cells
+   * @param {number} letters
+   * @param {number} width
+   * @return {!Array<!LogCell>} as many of the last ones as have room
+   */
+  function fitting(cells, letters, width) {
+    if (cells.length <= 1) {
+      return cells;
+    }
+    const position = cells[0].slot > 1 ? widthOf('#' + cells[cells.length - 1].slot, LEAST_LETTERS) : 0;
+    const needed = cells.reduce((sum, cell) => sum + 2 + Math.max(1.4 * letters, widthOf(String(cell.term), letters) + 4), position);
+    return needed <= width ? cells : fitting(cells.slice(1), letters, width);
+  }
+
+  /**
+   * @param {!Array<!LogCell>} cells
    * @return {?Sketch} the terms of the entries, and the position of the last one unless all are there
    */
   function log(cells) {
@@ -95,15 +110,12 @@
       return [line('name', state.name, detail.value || detail.name, width), line('value', state.role || state.value, detail.role, width)];
     }
     const hasEra = widthOf(state.name, detail.name) + 0.85 * widthOf(state.era, LEAST_LETTERS) < width;
-    const cells = state.log.slice(-detail.entries);
-    const digits = Math.max(...cells.map(cell => String(cell.term).length));
-    const fitting = Math.floor((detail.entries - (cells.some(cell => cell.slot > detail.entries) ? 1 : 0)) / Math.max(1, digits * 0.6));
     return [
       sketch('span', { class: 'title' }, [line('name', state.name, detail.name, width),
         hasEra ? line('era', state.era, detail.role, width - widthOf(state.name, detail.name)) : null]),
       line('role', state.role, detail.role, width * 1.1),
       line('value', state.value, detail.value, width),
-      size === 'little' && state.value !== '' ? null : log(cells.slice(-Math.max(1, fitting))),
+      size === 'little' && state.value !== '' ? null : log(fitting(state.log, detail.term, width)),
       size === 'large' && state.timeout ? line('timer', state.timeout.name, LEAST_LETTERS, width) : null];
   }
 
@@ -125,7 +137,7 @@
   function description(state) {
     const last = state.log[state.log.length - 1];
     return [state.name, state.client && 'client', state.role, state.era, state.value, last && 'log up to ' + last.slot,
-      state.timeout && state.timeout.name + ' in ' + Anachron.span(state.timeout.leftNanos), state.clock]
+      state.timeout && state.timeout.name + ' in ' + Anachron.span(state.timeout.leftNanos), ...state.notes]
       .filter(Boolean).join(', ');
   }
 
@@ -149,16 +161,19 @@
     }
 
     /**
-     * Above a card: its wrong clock, and its shard or region unless a frame names that.
+     * Above a card: its notes, and its shard or region unless a frame names that.
      *
      * @param {!Array<!PartyState>} states
      * @return {!Array<!CardTag>}
      */
     tags(states) {
-      const { cards, frames, size } = this.layout;
-      return states.flatMap(({ party, clock }) => {
+      const { cards, frames, size, sides } = this.layout;
+      return states.flatMap(({ party, client, notes }) => {
+        const neutral = client && !sides.some(side => side.clients.includes(party));
+        const place = neutral ? (sides.length === 2 ? 'on both sides' : 'on several sides') : '';
         const groups = [this.parties[party].shard, this.parties[party].region];
-        const text = [clock, ...groups.filter(name => !frames.some(frame => frame.name === name))].filter(Boolean).join(' · ');
+        const text = [...notes, place, ...groups.filter(name => !frames.some(frame => frame.name === name))]
+          .filter(Boolean).join(' · ');
         const card = cards.get(party);
         return text === '' || size.name === 'tiny' ? [] : [{ party, text,
           box: boxAt({ x: card.x, y: card.y - card.height / 2 - 10 }, Math.min(card.width + 8, widthOf(text, 13) + 8), 18) }];
@@ -225,12 +240,11 @@
 
     /**
      * @param {!Array<!PartyState>} states
-     * @param {!Array<!CardTag>} tags
      * @param {!ClusterTraffic} traffic
      * @param {function(string, number): boolean} isChosen
      * @return {!Array<!Sketch>} from the back to the front
      */
-    picture(states, tags, traffic, isChosen) {
+    picture(states, traffic, isChosen) {
       const { frames, walls } = this.layout;
       return [
         ...frames.map((frame, i) => sketch('div', { key: 'frame ' + i, class: 'frame', style: placed(frame.box) })),
@@ -239,7 +253,7 @@
         ...walls.map((wall, i) => sketch('div', { key: 'wall ' + i, class: 'wall', style: placed(wall) })),
         ...traffic.cuts.map(cut => this.cut(cut)),
         ...states.map(state => this.party(state, isChosen('party', state.party))),
-        ...tags.map(tag => sketch('span', { key: 'tag ' + tag.party, class: 'card-tag', style: placed(tag.box) }, tag.text)),
+        ...traffic.tags.map(tag => sketch('span', { key: 'tag ' + tag.party, class: 'card-tag', style: placed(tag.box) }, tag.text)),
         ...traffic.messages.slice().sort((a, b) => a.flight.row - b.flight.row)
           .map(mark => this.message(mark, isChosen('message', mark.flight.row)))];
     }

@@ -34,7 +34,6 @@
       const look = this.look(party, at);
       const log = this.logEnd(party, at);
       const row = this.lastOperation(party, at);
-      const ahead = inside.clock(party, at).wall;
       return {
         party, client, look, log,
         name: film.name(party),
@@ -43,8 +42,20 @@
         value: client ? this.progress(row, at) : this.held(party, at, key) || this.firstField(party, at, log),
         wrong: row !== NONE && film.operations.returned[row] <= at && film.operations.mark[row] === OLD_VALUE,
         timeout: look === 'down' ? null : inside.timeout(party, at),
-        clock: Math.abs(ahead) < MILLISECOND ? '' : 'clock ' + (ahead > 0 ? '+' : '−') + Anachron.span(Math.abs(ahead))
+        notes: this.notes(party, at)
       };
+    }
+
+    /**
+     * @param {number} party
+     * @param {number} at
+     * @return {!Array<string>} a lock that the lock service has given it, and the error of its clock
+     */
+    notes(party, at) {
+      const holds = this.film.tenures.some(one => one.party === party && one.fromNanos <= at && at < one.toNanos);
+      const ahead = this.inside.clock(party, at).wall;
+      const error = (ahead > 0 ? '+' : '−') + Anachron.span(Math.abs(ahead));
+      return [holds ? 'has the lock' : '', Math.abs(ahead) < MILLISECOND ? '' : 'clock ' + error].filter(Boolean);
     }
 
     /**

@@ -23,7 +23,7 @@
     const free = document.documentElement.clientHeight - BARS;
     const narrow = boxWidth < 600;
     const scale = narrow || Anachron.large() === 1 ? 1 : Math.max(1.15, Math.min(boxWidth / 840, free / 540));
-    const wanted = nodes <= 2 ? 300 : narrow ? 370 : nodes <= 4 ? 470 : 560;
+    const wanted = narrow ? (nodes <= 2 ? 300 : 370) : nodes <= 2 ? 360 : nodes <= 4 ? 470 : 560;
     return { width: Math.max(240, Math.floor(boxWidth / scale)), scale,
       height: Math.round(Math.max(300, Math.min(wanted, free / scale))) };
   }
@@ -153,16 +153,15 @@
       const layout = marks.layout;
       const painter = new Anachron.ClusterPainter(film.parties, layout);
       const states = [...this.nodes, ...clients].map(party => this.parties.state(party, at, subject.key));
-      const tags = painter.tags(states);
       const flights = this.flights(subject.messages, layout);
-      const traffic = marks.traffic(flights.slice(0, MOST_MESSAGES), tags.map(tag => tag.box), one => painter.labelWidth(one));
+      const traffic = marks.traffic(flights.slice(0, MOST_MESSAGES), painter.tags(states), one => painter.labelWidth(one));
       this.figure.setAttribute('aria-label', 'The cluster at ' + Anachron.moment(at));
       this.figure.classList.toggle('tall', layout.height > room.height);
       this.figure.style.zoom = room.scale;
       Anachron.patch(this.figure, [
         this.caption(grips, flights.length),
         sketch('div', { key: 'field', class: 'field ' + layout.size.name, style: `height:${layout.height}px` },
-          painter.picture(states, tags, traffic, (kind, id) => this.isChosen(kind, id)))]);
+          painter.picture(states, traffic, (kind, id) => this.isChosen(kind, id)))]);
     }
   }
 
